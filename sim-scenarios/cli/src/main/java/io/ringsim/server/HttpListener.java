@@ -325,7 +325,7 @@ public final class HttpListener implements Closeable {
         void stream(HttpResponder response, Handler body) {
             requestSlot.release();
             occupy(streamSlots);
-            var task = new FutureTask<>(Executors.callable(() -> runStream(response, body)));
+            var task = new FutureTask<Void>(() -> runStream(response, body), null);
             streamExecutor.execute(task);
             onClose(() -> {
                 streamExecutor.remove(task);
