@@ -53,18 +53,6 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
         return new TokenChoice(count, CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
     }
 
-    /**
-     * Returns the tokens that Cassandra would choose. They depend only on the members, not on other joining nodes.
-     *
-     * @throws CassandraTokenAllocator.Rejected if Cassandra would not start the node
-     */
-    @API(status = API.Status.INTERNAL)
-    public List<Token> allocateAmongMembers(RingKnowledge knowledge, Location location, Randomness random) {
-        var allocator = keyspace.map(name -> CassandraTokenAllocator.forKeyspace(name, knowledge.keyspaces()))
-                .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(replicationFactor));
-        return allocator.allocate(knowledge.view().ring(), location, count, random);
-    }
-
     /** Allocates tokens as if all other joining nodes were already members, and shifts them by the offset of the node's name. */
     @API(status = API.Status.INTERNAL)
     public List<Token> allocate(RingView view, NodeId node, Location location) {

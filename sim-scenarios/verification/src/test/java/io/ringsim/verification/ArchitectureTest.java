@@ -132,7 +132,7 @@ class ArchitectureTest {
                 .isNotEmpty()
                 .allMatch(
                         name -> name.matches(
-                                "observe.*|decode|obeysEviction|usesDataChannels|delaysIfClear|serializes|uses|failure|requestRate|initial|shapeOf|forecast|orUnlimited"));
+                                "observe.*|decode|obeysEviction|usesDataChannels|delaysIfClear|serializes|transferCosts|failure|requestRate|initial|shapeOf|forecast|orUnlimited"));
     }
 
     @Test

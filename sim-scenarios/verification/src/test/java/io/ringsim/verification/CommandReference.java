@@ -50,7 +50,7 @@ final class CommandReference {
             new Group("Plan options", "PlanOptions", "plan options"),
             new Group("Ring to change", "ForRing", "`--ring`"),
             new Group("Target node", "PlanFormCommand", "`--node`"),
-            new Group("Names of new nodes", "Names", "names"),
+            new Group("Names of new nodes", "NewNodeNames", "names"),
             new Group("Placement of new nodes", "NewNodeOptions", "placement"),
             new Group("Partition keys", "KeyOptions", "keys"),
             new Group("Host or stored run", "LiveCommand", "host or run"),

@@ -74,11 +74,24 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
         var random = Randomness.of(steps.context().getSystem(), "tokens " + operation.node());
         return steps.sleepIfPositive(operation.settings().allocationDelay(), knowledge, settled -> {
             try {
-                return next.apply(settled, choice.allocateAmongMembers(settled, location, random));
+                return next.apply(settled, allocateAmongMembers(choice, settled, location, random));
             } catch (CassandraTokenAllocator.Rejected rejected) {
                 return steps.refuseAsInvalid(String.valueOf(rejected.getMessage()));
             }
         });
+    }
+
+    /**
+     * Returns the tokens that Cassandra would choose. They depend only on the members, not on other joining nodes.
+     *
+     * @throws CassandraTokenAllocator.Rejected if Cassandra would not start the node
+     */
+    private static List<Token> allocateAmongMembers(
+            TokenChoice choice, RingKnowledge knowledge, Location location, Randomness random) {
+        var allocator = choice.keyspace()
+                .map(name -> CassandraTokenAllocator.forKeyspace(name, knowledge.keyspaces()))
+                .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(choice.replicationFactor()));
+        return allocator.allocate(knowledge.view().ring(), location, choice.count(), random);
     }
 
     @Override
