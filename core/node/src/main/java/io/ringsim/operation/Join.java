@@ -86,6 +86,8 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     /** Returns the requested tokens, or allocates some. */
     @API(status = API.Status.INTERNAL)
     public List<Token> tokensIn(RingView view) {
-        return tokens.isEmpty() && allocation.isPresent() ? allocation.get().allocate(view, node, location) : tokens;
+        return tokens.isEmpty() && allocation.isPresent()
+                ? DistinctTokens.allocate(allocation.get(), view, node, location)
+                : tokens;
     }
 }

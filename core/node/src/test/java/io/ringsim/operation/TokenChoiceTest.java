@@ -26,8 +26,10 @@ class TokenChoiceTest {
         var view = RingView.empty(Partitioner.MURMUR3);
         for (int i = 1; i <= 9; i++) {
             var node = new NodeId("n" + i);
-            var tokens = CHOICE.allocate(view, node, SmallRing.RACK);
-            assertThat(tokens).doesNotContainAnyElementsOf(CHOICE.allocate(view, new NodeId("other"), SmallRing.RACK));
+            var tokens = DistinctTokens.allocate(CHOICE, view, node, SmallRing.RACK);
+            assertThat(tokens)
+                    .doesNotContainAnyElementsOf(
+                            DistinctTokens.allocate(CHOICE, view, new NodeId("other"), SmallRing.RACK));
             view = view.withEndpoint(endpoint(node, i <= 6 ? Status.NORMAL : Status.BOOT, tokens));
         }
 

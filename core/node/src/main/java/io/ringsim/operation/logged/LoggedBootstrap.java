@@ -2,6 +2,7 @@ package io.ringsim.operation.logged;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.DistinctTokens;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.RingKnowledge;
@@ -78,7 +79,7 @@ record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps s
             return savedTokens;
         }
         if (request.tokens().isEmpty() && request.allocation().isPresent()) {
-            return request.allocation().get().allocate(view, request.node(), request.location());
+            return DistinctTokens.allocate(request.allocation().get(), view, request.node(), request.location());
         }
         return request.tokens();
     }
