@@ -26,9 +26,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Bootstrap(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
         implements JoinRequest {
+    /** The message of a completed bootstrap. */
     @API(status = API.Status.INTERNAL)
     public static final String DONE = "NORMAL: bootstrap completed";
 
+    /** The reason for rejecting a bootstrap without tokens. */
     @API(status = API.Status.INTERNAL)
     public static final String TOKENS_REQUIRED =
             "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
@@ -61,6 +63,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
         return new Bootstrap(new NodeId(node), location, List.of(), Optional.of(TokenChoice.of(numTokens)));
     }
 
+    /** {@return a request for the same node with these tokens, and without token allocation} */
     @API(status = API.Status.INTERNAL)
     public Bootstrap withTokens(List<Token> chosen) {
         return new Bootstrap(node, location, chosen);

@@ -25,6 +25,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Join(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
         implements JoinRequest {
+    /** The message of a completed join. */
     @API(status = API.Status.INTERNAL)
     public static final String DONE = "NORMAL: joined without streaming";
 

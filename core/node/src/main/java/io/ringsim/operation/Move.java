@@ -37,6 +37,7 @@ public record Move(NodeId node, Token token) implements Request {
         return new Move(new NodeId(node), token);
     }
 
+    /** {@return the message of the completed move} */
     @API(status = API.Status.INTERNAL)
     public String doneMessage() {
         return "NORMAL: moved to " + token;
