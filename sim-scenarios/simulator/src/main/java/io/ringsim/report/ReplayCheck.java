@@ -45,9 +45,8 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
         Path file = stored.folder().resolve(RunFolder.EVENTS);
         try {
             boolean hasEndedEarly = stored.isPartial() || stored.result().wasEndedBy(EarlyEnd.Kind.TEST_FAILED);
-            var lines = Files.newBufferedReader(file);
             Optional<Duration> cutoff = hasEndedEarly ? Optional.of(lastTimestamp(file)) : Optional.empty();
-            return new ReplayCheck(stored, file, lines, cutoff);
+            return new ReplayCheck(stored, file, Files.newBufferedReader(file), cutoff);
         } catch (IOException unreadable) {
             throw RunFolderException.badInput(file.toString(), "cannot be read", "run the scenario again", unreadable);
         }

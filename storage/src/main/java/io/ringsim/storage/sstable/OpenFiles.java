@@ -37,8 +37,7 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
             var chunks = readChunks();
             var data = DataFile.open(disk, path(Component.DATA), chunks.compression, chunks.table);
             try {
-                var indexFile = FileView.of(disk.openRead(path(Component.INDEX)));
-                checkIndex(indexFile, index);
+                var indexFile = openIndex(index);
                 return new OpenFiles(
                         statistics,
                         filter,
@@ -86,9 +85,20 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
             return new Chunks(header.compression(), table);
         }
 
+        private FileView openIndex(Statistics.Part part) throws IOException {
+            var file = disk.openRead(path(Component.INDEX));
+            try {
+                var view = FileView.of(file);
+                checkIndex(view, part);
+                return view;
+            } catch (IOException failure) {
+                file.close();
+                throw failure;
+            }
+        }
+
         private static void checkIndex(FileView file, Statistics.Part part) throws IOException {
             if (file.size() != part.size()) {
-                file.close();
                 throw Header.corrupt(
                         file.path(),
                         Math.min(file.size(), part.size()),

@@ -103,10 +103,15 @@ final class SSTables {
 
     List<SSTableReader> openAll(TableMetadata table, Partitioner partitioner) throws IOException {
         var readers = new ArrayList<SSTableReader>();
-        for (var id : currentManifest().sstables()) {
-            var sstable = SSTableReader.open(disk, directory, id, table, partitioner);
-            sstable.setOldCopy(currentManifest().oldCopyOf(id));
-            readers.add(sstable);
+        try {
+            for (var id : currentManifest().sstables()) {
+                var sstable = SSTableReader.open(disk, directory, id, table, partitioner);
+                sstable.setOldCopy(currentManifest().oldCopyOf(id));
+                readers.add(sstable);
+            }
+        } catch (IOException failure) {
+            readers.forEach(SSTableReader::release);
+            throw failure;
         }
         return readers;
     }

@@ -56,6 +56,9 @@ public final class Selection implements AutoCloseable {
                     parts.add(part.get());
                 }
             }
+        } catch (IOException failure) {
+            new Selection(parts).close();
+            throw failure;
         }
         return new Selection(parts);
     }

@@ -30,6 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the lifecycle of a table's SSTables: cleanup, streaming, ingest, tombstone purging and quarantine. */
 class TableLifecycleTest extends TableWorld {
@@ -324,6 +326,27 @@ class TableLifecycleTest extends TableWorld {
                 assertThat(reason).hasMessageContaining("rs-1-big-Data.db");
             }
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rs-1-big-Index.db, 1", "rs-2-big-Index.db, 1", "rs-1-big-Index.db, 100", "rs-2-big-Index.db, 100"})
+    void aCorruptIndexLeavesNoFileOpen(String file, int offset) throws IOException {
+        write(0, 50, 1);
+        flush();
+        write(50, 100, 1);
+        flush();
+        engine.close();
+        world.forget();
+        disk = disk.restart();
+        disk.flip("data/shop/orders/" + file, offset, 3);
+        var watched = new WatchedDisk(disk);
+
+        try (var reopened = open(watched)) {
+            assertThatThrownBy(() -> reopened.table(ORDERS.id()).select(List.of(LOWER_HALF)))
+                    .hasMessageContaining(file);
+        }
+
+        assertThat(watched.pathsOpenForReading()).isEmpty();
     }
 
     private void restart() throws IOException {

@@ -6,16 +6,22 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A disk decorator that counts the writes and fsyncs of the commit log, and can make the fsyncs fail. */
+/**
+ * A disk decorator that counts the writes and fsyncs of the commit log, and can make the fsyncs fail. It also tracks
+ * the files that are open for reading.
+ */
 final class WatchedDisk implements Disk {
     private final Disk disk;
     private final AtomicInteger forces = new AtomicInteger();
     private final AtomicLong written = new AtomicLong();
     private final AtomicBoolean failing = new AtomicBoolean();
+    private final Set<DiskFile> openForReading = ConcurrentHashMap.newKeySet();
 
     WatchedDisk(Disk disk) {
         this.disk = disk;
@@ -29,6 +35,10 @@ final class WatchedDisk implements Disk {
     /** Returns the number of bytes written to commit log segments. */
     long logBytes() {
         return written.get();
+    }
+
+    List<String> pathsOpenForReading() {
+        return openForReading.stream().map(DiskFile::path).sorted().toList();
     }
 
     void failForces() {
@@ -51,7 +61,9 @@ final class WatchedDisk implements Disk {
 
     @Override
     public DiskFile openRead(String path) throws IOException {
-        return disk.openRead(path);
+        var file = new Watched(disk.openRead(path));
+        openForReading.add(file);
+        return file;
     }
 
     @Override
@@ -139,6 +151,7 @@ final class WatchedDisk implements Disk {
 
         @Override
         public void close() throws IOException {
+            openForReading.remove(this);
             file.close();
         }
     }
