@@ -26,6 +26,10 @@ public record DurationValue(int months, int days, long nanos) {
             "milliseconds",
             "microseconds",
             "nanoseconds");
+    /** The two forms with designators, without the leading P. See Cassandra's {@code Duration#from}. */
+    private static final Pattern ISO_DESIGNATORS =
+            Pattern.compile("\\d+W|(\\d+Y)?(\\d+M)?(\\d+D)?(T(\\d+H)?(\\d+M)?(\\d+S)?)?");
+
     private static final Pattern ISO_PART = Pattern.compile("(\\d+)([YMWDHS])");
     private static final Pattern ISO_ALTERNATIVE =
             Pattern.compile("(\\d{4})-(\\d{2})-(\\d{2})T(\\d{2}):(\\d{2}):(\\d{2})");
@@ -92,6 +96,9 @@ public record DurationValue(int months, int days, long nanos) {
             }
             return sum;
         }
+        if (text.isEmpty() || !ISO_DESIGNATORS.matcher(text).matches()) {
+            throw invalidDuration(literal);
+        }
         int timeStart = text.indexOf('T');
         var parts = ISO_PART.matcher(text);
         var sum = new DurationValue(0, 0, 0);
@@ -99,9 +106,6 @@ public record DurationValue(int months, int days, long nanos) {
             var unit = parts.group(2).toLowerCase(Locale.ROOT);
             boolean isMonths = unit.equals("m") && (timeStart < 0 || parts.start() < timeStart);
             sum = sum.plus(Long.parseLong(parts.group(1)), isMonths ? "mo" : unit);
-        }
-        if (text.isEmpty()) {
-            throw invalidDuration(literal);
         }
         return sum;
     }

@@ -40,6 +40,10 @@ class ValueCodecsTest {
             TIME      | 24:00:00
             TIMESTAMP | 2020-01-01 Nowhere
             DURATION  | 1h1d
+            DURATION  | Pxyz
+            DURATION  | P1.5D
+            DURATION  | P1H
+            DURATION  | P1W2D
             DURATION  | 99999999999999999999h
             INET      | 1.2.3.256
             INET      | localhost
