@@ -48,7 +48,8 @@ final class LoadSize {
             return OptionalLong.of(digits * factor / POWERS_OF_TEN[point < 0 ? 0 : number.length() - point - 1]);
         }
         BigDecimal bytes = new BigDecimal(number.replace(',', '.')).multiply(BigDecimal.valueOf(factor));
-        return OptionalLong.of(bytes.longValue());
+        boolean fitsInLong = bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0;
+        return fitsInLong ? OptionalLong.of(bytes.longValue()) : OptionalLong.empty();
     }
 
     /** Returns whether the text consists of digits with at most one decimal point or comma. */

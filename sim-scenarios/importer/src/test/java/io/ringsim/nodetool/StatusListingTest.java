@@ -79,6 +79,16 @@ class StatusListingTest {
     }
 
     @Test
+    void rejectsALoadThatOverflows() {
+        String status = PrintedRing.status()
+                .statusDatacenter(
+                        "dc1", "--|Address|Load|Tokens|Owns|Host ID|Rack", "UN|10.0.0.1|16384 PiB|256|?|" + ID + "|r1")
+                .toString();
+
+        assertThat(errors(() -> read(status))).anyMatch(error -> error.contains("'16384 PiB' is not a valid load"));
+    }
+
+    @Test
     void readsUnknownOwnershipAndItsNote() {
         ImportedRing ring = read(PrintedRing.status()
                 .statusDatacenter(
