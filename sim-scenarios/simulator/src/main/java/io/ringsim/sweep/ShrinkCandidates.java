@@ -1,6 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.file.ScenarioWriter;
+import io.ringsim.input.BadInputException;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
@@ -103,6 +104,8 @@ final class ShrinkCandidates {
             ScenarioRing.of(candidate, candidate.seed()).requireDataFits(candidate);
         } catch (PluginException failure) {
             return Optional.of("a plug-in fails on the smaller ring");
+        } catch (BadInputException failure) {
+            return Optional.of("the data does not fit the disks of the smaller ring");
         }
         return new Redundancy(candidate).findShortageWorseThan(originalRedundancy);
     }

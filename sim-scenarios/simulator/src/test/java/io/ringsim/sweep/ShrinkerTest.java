@@ -52,4 +52,15 @@ class ShrinkerTest {
         assertThat(again.outcome()).isEqualTo(Verdict.FAILED);
         assertThat(again.reason()).startsWith("operations complete or end as expected: bootstrap n5 failed");
     }
+
+    @Test
+    void skipsASmallerRingWhoseDisksCannotHoldTheData() {
+        var evenTokens = BUSY.replace("num_tokens: 4", "num_tokens: 4, tokens: even");
+        var tight = read(evenTokens + "model: { disk: { capacity: 2100MiB } }");
+        var candidates = new ShrinkCandidates(new SameFailure(new RingRunner().run(tight, 1, RunListener.SILENT)));
+
+        candidates.select(Reduction.NODES, ScenarioLock.resolve(tight, 1));
+
+        assertThat(candidates.exclusionReasons()).contains("the data does not fit the disks of the smaller ring");
+    }
 }
