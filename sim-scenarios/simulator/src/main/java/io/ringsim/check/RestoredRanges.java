@@ -33,7 +33,8 @@ public final class RestoredRanges implements RingObserver {
     /** The last ring in which an operation saw each dead node as a member. */
     private final Map<NodeId, RingKnowledge> lastRingWithNode = new TreeMap<>();
 
-    private final Set<String> incompleteKeyspaces = new TreeSet<>();
+    /** For each dead node, the keyspaces of which its replacement or removal has reported missing data. */
+    private final Map<NodeId, Set<String>> incompleteKeyspaces = new TreeMap<>();
 
     public RestoredRanges(RingInspector ring, InvariantChecks invariants) {
         this.ring = ring;
@@ -48,7 +49,7 @@ public final class RestoredRanges implements RingObserver {
         }
         var dead = progress.request().deadNode().orElseThrow();
         if (progress.event() instanceof Operation.Step step) {
-            step.missing().forEach(data -> incompleteKeyspaces.add(data.keyspace()));
+            step.missing().forEach(data -> incompleteKeyspacesOf(dead).add(data.keyspace()));
             ring.peekState(ring.node(progress.node()))
                     .map(Node.State::knowledge)
                     .filter(knowledge -> knowledge.view().ring().isMember(dead))
@@ -59,14 +60,19 @@ public final class RestoredRanges implements RingObserver {
         }
     }
 
+    private Set<String> incompleteKeyspacesOf(NodeId dead) {
+        return incompleteKeyspaces.computeIfAbsent(dead, node -> new TreeSet<>());
+    }
+
     /** Checks the keyspaces after a replacement, or after a removal if there is no replacement node. */
     private void onCompleted(NodeId dead, Optional<NodeId> replacement) {
         var before = lastRingWithNode.remove(dead);
         if (before == null) {
             return;
         }
+        var incomplete = incompleteKeyspacesOf(dead);
         for (var keyspace : ring.design().keyspaces()) {
-            if (before.keyspaces().contains(keyspace) && !incompleteKeyspaces.contains(keyspace.name())) {
+            if (before.keyspaces().contains(keyspace) && !incomplete.contains(keyspace.name())) {
                 checkSources(keyspace, before.view().ring(), dead, replacement);
             }
         }
