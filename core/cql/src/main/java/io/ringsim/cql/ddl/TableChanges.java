@@ -259,6 +259,7 @@ final class TableChanges {
         return isChanged;
     }
 
+    /** Fails for an unknown column even with IF EXISTS, as Cassandra's {@code AlterTableStatement#renameColumn} does. */
     private static void renameColumn(TableId id, List<Column> columns, Statement.Renaming renaming) {
         var column = findColumn(columns, renaming.from())
                 .orElseThrow(() -> invalid("Undefined column name " + renaming.from() + " in table " + id));

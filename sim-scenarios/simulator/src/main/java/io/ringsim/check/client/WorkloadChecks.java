@@ -323,7 +323,8 @@ public final class WorkloadChecks implements AttemptObserver {
         var holders = readable.stream()
                 .filter(node -> replicas.has(node, write.partition(), write.isIn()))
                 .toList();
-        if (2 * holders.size() >= readable.size() || versionsWithoutQuorum.contains(version)) {
+        boolean overlapsEveryQuorum = 2 * holders.size() >= readable.size();
+        if (overlapsEveryQuorum || versionsWithoutQuorum.contains(version)) {
             return;
         }
 
