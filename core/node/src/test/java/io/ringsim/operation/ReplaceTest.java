@@ -112,7 +112,9 @@ class ReplaceTest {
             assertThat(ring.membership.endpoint(N3).orElseThrow().status()).isEqualTo(Status.HIBERNATE);
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.JOINING);
             assertThat(view.ring().tokensOf(N3)).isEqualTo(SmallRing.tokens(200));
-            assertThat(view.pendingRanges(TWICE).asMap()).isEmpty();
+            assertThat(view.ring().nodes())
+                    .flatMap(view.pendingRanges(TWICE)::rangesOf)
+                    .isEmpty();
             assertThat(ring.state("n1").knowledge().up()).doesNotContain(N3);
             ring.runFor(Duration.ofSeconds(2));
 

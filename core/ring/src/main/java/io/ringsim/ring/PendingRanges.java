@@ -64,11 +64,6 @@ public final class PendingRanges {
                 .toList();
     }
 
-    /** {@return an unmodifiable map from each pending range to its pending replicas} Ranges may overlap. */
-    public SortedMap<TokenRange, List<NodeId>> asMap() {
-        return byRange;
-    }
-
     static PendingRanges compute(RingView view, ReplicationStrategy strategy) {
         var gained = new TreeMap<TokenRange, SortedSet<NodeId>>();
         boolean isSettled = view.leaving().isEmpty()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.ring.movement.SourceChoices;
 import io.ringsim.ring.movement.Transfer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,7 +97,7 @@ class CapturedRingTest {
 
     private static RangeMovement bootstrap() {
         return (RangeMovement) RangeMovement.bootstrap(
-                RingView.of(before()), BENCH, JOINER, HERE, joinersTokens(), SourceChoice.strict(Proximity.NONE));
+                RingView.of(before()), BENCH, JOINER, HERE, joinersTokens(), SourceChoices.strict(Proximity.NONE));
     }
 
     private static double bytes(List<Transfer> transfers, String peer) {

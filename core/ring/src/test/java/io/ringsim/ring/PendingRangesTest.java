@@ -188,7 +188,9 @@ class PendingRangesTest {
                         .as("seed %s, %s", seed, strategy)
                         .containsExactlyInAnyOrderElementsOf(held);
                 assertThat(strategy.rangesOf(done.ring(), NEW)).isEqualTo(held);
-                assertThat(done.pendingRanges(strategy).asMap()).isEmpty();
+                assertThat(done.ring().nodes())
+                        .flatMap(done.pendingRanges(strategy)::rangesOf)
+                        .isEmpty();
                 for (var token : samples(ring, ring)) {
                     var natural = NaiveReplicas.replicas(strategy, ring, token);
                     var renamed = natural.stream()
@@ -219,7 +221,7 @@ class PendingRangesTest {
                 assertThat(pending.rangesOf(NEW))
                         .as("seed %s, %s", seed, strategy)
                         .containsExactlyInAnyOrderElementsOf(strategy.rangesOf(after, NEW));
-                assertThat(pending.asMap().values()).allMatch(List.of(NEW)::equals);
+                assertThat(ring.nodes()).flatMap(pending::rangesOf).isEmpty();
             }
         }
     }
@@ -274,9 +276,10 @@ class PendingRangesTest {
     @Test
     void areNoneWhileNothingChanges() {
         var random = Rings.random(1);
-        var pending = RingView.of(Rings.any(random)).pendingRanges(Rings.simple(random));
+        var ring = Rings.any(random);
+        var pending = RingView.of(ring).pendingRanges(Rings.simple(random));
 
-        assertThat(pending.asMap()).isEmpty();
+        assertThat(ring.nodes()).flatMap(pending::rangesOf).isEmpty();
         assertThat(pending.pendingReplicas(new Token.LongToken(5))).isEmpty();
     }
 

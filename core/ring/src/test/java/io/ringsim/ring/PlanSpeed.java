@@ -1,7 +1,7 @@
 package io.ringsim.ring;
 
 import io.ringsim.ring.movement.RangeMovement;
-import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.ring.movement.SourceChoices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -42,7 +42,7 @@ final class PlanSpeed {
                 new NodeId("joiner"),
                 new Location("dc1", "r0"),
                 tokens,
-                SourceChoice.strict(Proximity.BY_LOCATION));
+                SourceChoices.strict(Proximity.BY_LOCATION));
         long planned = System.nanoTime();
         var shares = ring.ownership(strategy);
         long shared = System.nanoTime();

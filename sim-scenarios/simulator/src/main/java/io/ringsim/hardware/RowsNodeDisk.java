@@ -461,11 +461,6 @@ public final class RowsNodeDisk implements NodeDisk {
         runUntimed(() -> TableFiles.corrupt(disk, shared.tables().keySet(), files, random));
     }
 
-    /** Returns the temporary files that have been neither completed nor deleted. */
-    public List<String> unfinishedFiles() {
-        return runUntimed(() -> TableFiles.listTemporary(disk, shared.tables().keySet()));
-    }
-
     @Override
     public Optional<String> damage() {
         return readOrOpenInPlace(RowsNodeDisk::firstCorruption)

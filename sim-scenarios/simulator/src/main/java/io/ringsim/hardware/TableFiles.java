@@ -17,16 +17,6 @@ final class TableFiles {
 
     private TableFiles() {}
 
-    /** Returns the names of the temporary files of some tables. */
-    static List<String> listTemporary(SimulatedDisk disk, Collection<TableId> tables) throws IOException {
-        var fileNames = new ArrayList<String>();
-        for (var table : tables) {
-            fileNames.addAll(disk.list(Tables.directoryOf(table)));
-        }
-        fileNames.removeIf(name -> !name.endsWith(".tmp"));
-        return fileNames;
-    }
-
     /** Permanently flips bits throughout up to {@code count} random data files, and returns their paths. */
     static List<String> corrupt(SimulatedDisk disk, Collection<TableId> tables, int count, Randomness random)
             throws IOException {

@@ -13,7 +13,10 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.engine.Tables;
 import io.ringsim.streaming.StreamingSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -42,10 +45,19 @@ class RowsRingTest {
 
     private static void settle(RunningRing ring) {
         ring.runFor(Duration.ofMinutes(2));
-        ring.nodes()
-                .forEach(node -> assertThat(((RowsNodeDisk) node.disk()).unfinishedFiles())
-                        .as(node.toString())
-                        .isEmpty());
+        for (var node : ring.nodes()) {
+            assertThat(tableFiles((RowsNodeDisk) node.disk()))
+                    .as(node.toString())
+                    .noneMatch(name -> name.endsWith(".tmp"));
+        }
+    }
+
+    private static List<String> tableFiles(RowsNodeDisk disk) {
+        try {
+            return disk.files().list(Tables.directoryOf(new TableId("ks", "t")));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     @Test

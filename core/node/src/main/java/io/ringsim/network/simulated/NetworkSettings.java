@@ -112,18 +112,6 @@ public record NetworkSettings(
                     Duration.ofSeconds(90));
         }
 
-        /**
-         * {@return a copy with a different user timeout for one channel}
-         *
-         * @param channel the channel name, such as {@code streaming}
-         * @param timeout how long data on that channel may remain unacknowledged
-         */
-        public Tcp withUserTimeout(String channel, Duration timeout) {
-            var timeouts = new TreeMap<>(userTimeouts);
-            timeouts.put(channel, timeout);
-            return new Tcp(retransmissionTimeout, retransmissionTimeoutMax, userTimeout, timeouts, keepAlive);
-        }
-
         Duration userTimeout(Channel<?> channel) {
             return userTimeouts.getOrDefault(channel.name(), userTimeout);
         }

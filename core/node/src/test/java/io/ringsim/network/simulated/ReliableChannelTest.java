@@ -8,7 +8,9 @@ import io.ringsim.network.simulated.NetworkWorld.InboxCall;
 import io.ringsim.runtime.Randomness;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -270,7 +272,13 @@ class ReliableChannelTest {
 
     @Test
     void theUserTimeoutCanDifferByChannel() {
-        var tcp = NetworkSettings.Tcp.defaults().withUserTimeout("post", Duration.ofSeconds(3));
+        var defaults = NetworkSettings.Tcp.defaults();
+        var tcp = new NetworkSettings.Tcp(
+                defaults.retransmissionTimeout(),
+                defaults.retransmissionTimeoutMax(),
+                defaults.userTimeout(),
+                new TreeMap<>(Collections.singletonMap("post", Duration.ofSeconds(3))),
+                defaults.keepAlive());
         var brisk = new NetworkWorld(1, NetworkWorld.steadySettings().with(tcp)).attach(N1, N2);
         brisk.network.partition(BOTH_WAYS);
 

@@ -25,20 +25,10 @@ import java.util.function.Predicate;
  */
 public record SourceChoice(
         boolean strict, Predicate<NodeId> alive, Proximity proximity, StreamSourcePolicy policy, TopologyRules rules) {
-    /** Returns the policy for consistent range movement, assuming that all nodes are alive. */
-    public static SourceChoice strict(Proximity proximity) {
-        return new SourceChoice(
-                /* strict= */ true, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
-    }
-
     /** Returns the policy that fetches from the nearest replica, assuming that all nodes are alive. */
     public static SourceChoice relaxed(Proximity proximity) {
         return new SourceChoice(
                 /* strict= */ false, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
-    }
-
-    public SourceChoice withAlive(Predicate<NodeId> alive) {
-        return new SourceChoice(strict, alive, proximity, policy, rules);
     }
 
     /** Returns the policy's source for each range, in the order of the candidates. */

@@ -63,7 +63,7 @@ class QuorumSourcesTest {
         }
         var keyspaces = List.of(new Keyspace("k", strategy));
         Predicate<NodeId> alive = node -> !node.equals(DEAD) && !List.of(down).contains(node.value());
-        var choice = SourceChoice.relaxed(Proximity.BY_LOCATION).withAlive(alive);
+        var choice = SourceChoices.withAlive(SourceChoice.relaxed(Proximity.BY_LOCATION), alive);
         var plan = RangeMovement.replace(
                 RingView.of(ring), keyspaces, DEAD, new NodeId("n9"), ring.location(DEAD), choice);
         return (RangeMovement) new QuorumSources(ring, keyspaces, DEAD, alive).addTo(plan);

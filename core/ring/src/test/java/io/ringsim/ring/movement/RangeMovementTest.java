@@ -163,7 +163,7 @@ class RangeMovementTest {
                         JOINER,
                         location,
                         tokens,
-                        SourceChoice.strict(Proximity.BY_LOCATION));
+                        SourceChoices.strict(Proximity.BY_LOCATION));
                 if (!(plan instanceof RangeMovement movement)) {
                     continue;
                 }
@@ -192,7 +192,7 @@ class RangeMovementTest {
             var tokens = Rings.tokens(before.partitioner(), 3, random);
             var keyspace = new Keyspace("k", Rings.simple(random));
             Predicate<NodeId> alive = node -> node.value().hashCode() % 4 != 0;
-            var choice = SourceChoice.relaxed(Proximity.BY_LOCATION).withAlive(alive);
+            var choice = SourceChoices.withAlive(SourceChoice.relaxed(Proximity.BY_LOCATION), alive);
             var plan =
                     RangeMovement.bootstrap(RingView.of(before), List.of(keyspace), JOINER, location, tokens, choice);
             if (!(plan instanceof RangeMovement movement)) {
@@ -243,7 +243,8 @@ class RangeMovementTest {
             var before = Rings.ring(Rings.partitioner(random), 4 + random.nextInt(8), 6, 2, 3, random);
             var dead = Rings.oneOf(before.nodes(), random);
             var keyspaces = keyspaces(List.of(new SimpleStrategy(2 + random.nextInt(2))));
-            var choice = SourceChoice.relaxed(Proximity.BY_LOCATION).withAlive(node -> !node.equals(dead));
+            var choice =
+                    SourceChoices.withAlive(SourceChoice.relaxed(Proximity.BY_LOCATION), node -> !node.equals(dead));
 
             var movement = movement(RangeMovement.remove(RingView.of(before), keyspaces, dead, choice));
 
@@ -264,7 +265,7 @@ class RangeMovementTest {
             var after = before.with(node, before.location(node), List.of(token));
             var keyspaces = keyspaces(List.of(Rings.simple(random), Rings.topology(random)));
             for (var choice :
-                    List.of(SourceChoice.strict(Proximity.BY_LOCATION), SourceChoice.relaxed(Proximity.BY_LOCATION))) {
+                    List.of(SourceChoices.strict(Proximity.BY_LOCATION), SourceChoice.relaxed(Proximity.BY_LOCATION))) {
                 var movement = movement(RangeMovement.move(RingView.of(before), keyspaces, node, token, choice));
 
                 assertMovesWhatChanges("seed " + seed, keyspaces, before, after, movement);
@@ -282,7 +283,7 @@ class RangeMovementTest {
             var before = Rings.ring(Rings.partitioner(random), 3 + random.nextInt(8), 6, 1, 3, random);
             var dead = Rings.oneOf(before.nodes(), random);
             var keyspace = new Keyspace("k", new SimpleStrategy(2));
-            var choice = SourceChoice.relaxed(Proximity.NONE).withAlive(node -> !node.equals(dead));
+            var choice = SourceChoices.withAlive(SourceChoice.relaxed(Proximity.NONE), node -> !node.equals(dead));
 
             var movement = movement(RangeMovement.replace(
                     RingView.of(before), List.of(keyspace), dead, JOINER, before.location(dead), choice));

@@ -28,7 +28,7 @@ class RefusalTest {
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");
     private static final NodeId N9 = new NodeId("n9");
-    private static final SourceChoice STRICT = SourceChoice.strict(Proximity.NONE);
+    private static final SourceChoice STRICT = SourceChoices.strict(Proximity.NONE);
     private static final SourceChoice RELAXED = SourceChoice.relaxed(Proximity.NONE);
 
     private static List<Token> tokens(long... values) {
@@ -96,7 +96,7 @@ class RefusalTest {
 
     @Test
     void bootstrapWhenTheNodeThatLosesTheRangeIsDown() {
-        var down = STRICT.withAlive(node -> !node.equals(N2));
+        var down = SourceChoices.withAlive(STRICT, node -> !node.equals(N2));
 
         assertRefused(
                 bootstrap(three(), simple(1), 15, down),
@@ -112,13 +112,13 @@ class RefusalTest {
                                         true, down.alive(), down.proximity(), down.policy(), TopologyRules.V3_11)))
                         .reason())
                 .endsWith("-Dcassandra.consistent.rangemovement=false");
-        assertThat(bootstrap(three(), simple(2), 15, RELAXED.withAlive(node -> !node.equals(N2))))
+        assertThat(bootstrap(three(), simple(2), 15, SourceChoices.withAlive(RELAXED, node -> !node.equals(N2))))
                 .isInstanceOf(RangeMovement.class);
     }
 
     @Test
     void bootstrapWithoutSources() {
-        var nobody = RELAXED.withAlive(node -> false);
+        var nobody = SourceChoices.withAlive(RELAXED, node -> false);
 
         assertRefused(
                 bootstrap(three(), simple(2), 15, nobody),
@@ -138,7 +138,7 @@ class RefusalTest {
     @Test
     void consistentRangeMovementNeedsFullReplication() {
         var two = RingView.of(three().ring().without(N3));
-        var down = STRICT.withAlive(node -> !node.equals(N1));
+        var down = SourceChoices.withAlive(STRICT, node -> !node.equals(N1));
 
         var movement = (RangeMovement) bootstrap(two, simple(3), 15, down);
 
@@ -237,7 +237,7 @@ class RefusalTest {
 
     @Test
     void nothingIsDoneByANodeThatIsDown() {
-        var down = STRICT.withAlive(node -> !node.equals(N1));
+        var down = SourceChoices.withAlive(STRICT, node -> !node.equals(N1));
 
         assertThat(List.of(
                         RangeMovement.decommission(three(), simple(2), N1, true, down),
@@ -249,7 +249,7 @@ class RefusalTest {
 
     @Test
     void leavingAndMovingWarnOfReceiversThatAreDown() {
-        var down = RELAXED.withAlive(node -> !node.equals(N3));
+        var down = SourceChoices.withAlive(RELAXED, node -> !node.equals(N3));
 
         assertThat(List.of(
                         RangeMovement.decommission(three(), simple(2), N1, false, down),
@@ -274,7 +274,7 @@ class RefusalTest {
         assertRefused(
                 RangeMovement.replace(three(), simple(2), N9, N1, HERE, RELAXED),
                 "Cannot replace n9 because it is not a member of the ring");
-        var dead = RELAXED.withAlive(node -> !node.equals(N1));
+        var dead = SourceChoices.withAlive(RELAXED, node -> !node.equals(N1));
         assertRefused(RangeMovement.replace(three(), simple(2), N1, N2, HERE, dead), "n2 is already a member");
         assertThat(RangeMovement.replace(three(), simple(2), N1, N1, HERE, dead))
                 .isInstanceOf(RangeMovement.class);
@@ -282,7 +282,7 @@ class RefusalTest {
 
     @Test
     void removalWarnsOfLostRanges() {
-        var dead = RELAXED.withAlive(node -> !node.equals(N1));
+        var dead = SourceChoices.withAlive(RELAXED, node -> !node.equals(N1));
 
         var movement = (RangeMovement) RangeMovement.remove(three(), simple(1), N1, dead);
 
@@ -292,7 +292,7 @@ class RefusalTest {
                 .containsExactly("no replica is left alive for 1 ranges of keyspace k");
         assertThat(movement.missing())
                 .hasToString("[n2 is missing (30, 10] of keyspace k: no other replica was alive]");
-        var bothDown = RELAXED.withAlive(N3::equals);
+        var bothDown = SourceChoices.withAlive(RELAXED, N3::equals);
         var down = (RangeMovement) RangeMovement.remove(three(), simple(2), N1, bothDown);
         assertThat(down.warnings())
                 .map(Object::toString)
