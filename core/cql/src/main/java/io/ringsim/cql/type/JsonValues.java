@@ -1,5 +1,7 @@
 package io.ringsim.cql.type;
 
+import static io.ringsim.cql.type.ValueChecks.check;
+
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
@@ -198,10 +200,6 @@ public final class JsonValues {
 
     private static String describeActual(Object json) {
         return json.getClass().getSimpleName() + ": " + json;
-    }
-
-    private static void check(boolean condition, String message) {
-        ValueChecks.check(condition, message);
     }
 
     private static List<?> requireList(Object json, String expected) {
