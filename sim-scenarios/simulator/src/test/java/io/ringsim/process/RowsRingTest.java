@@ -45,11 +45,10 @@ class RowsRingTest {
 
     private static void settle(RunningRing ring) {
         ring.runFor(Duration.ofMinutes(2));
-        for (var node : ring.nodes()) {
-            assertThat(tableFiles((RowsNodeDisk) node.disk()))
-                    .as(node.toString())
-                    .noneMatch(name -> name.endsWith(".tmp"));
-        }
+        assertThat(ring.nodes())
+                .flatMap(node -> tableFiles((RowsNodeDisk) node.disk()))
+                .isNotEmpty()
+                .noneMatch(name -> name.endsWith(".tmp"));
     }
 
     private static List<String> tableFiles(RowsNodeDisk disk) {
