@@ -111,22 +111,29 @@ final class FileListings {
     String readSnapshots(Source source) {
         var owners = new LinkedHashSet<Optional<NodeId>>();
         Optional<NodeId> node = Optional.empty();
-        for (String line : source.lines()) {
+        for (int number = 1; number <= source.lines().size(); number++) {
+            String line = source.line(number);
             node = nodeOf(line, node);
             Matcher row = SNAPSHOT.matcher(line);
             if (InputFileType.SNAPSHOTS.isIn(line)) {
                 owners.add(node);
                 snapshots.putIfAbsent(node, new TreeMap<>());
             } else if (row.find()) {
-                long trueSize = LoadSize.bytes(row.group(3)).orElse(0);
-                var snapshot =
-                        new Snapshot(Math.max(0, LoadSize.bytes(row.group(4)).orElse(0) - trueSize), trueSize);
+                long trueSize = parseSize(row.group(3), source, number);
+                long sizeOnDisk = parseSize(row.group(4), source, number);
+                var snapshot = new Snapshot(Math.max(0, sizeOnDisk - trueSize), trueSize);
                 snapshots
                         .computeIfAbsent(node, any -> new TreeMap<>())
                         .merge(new TableId(row.group(1), row.group(2)), snapshot, Snapshot::max);
             }
         }
         return "snapshots " + describe(owners);
+    }
+
+    private static long parseSize(String size, Source source, int line) {
+        return LoadSize.bytes(size)
+                .orElseThrow(() -> BadInputException.at(
+                        source.name(), line, "'" + size + "' is not a valid size", "provide the unedited output"));
     }
 
     /**
