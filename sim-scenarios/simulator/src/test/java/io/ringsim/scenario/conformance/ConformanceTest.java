@@ -66,6 +66,18 @@ class ConformanceTest {
                 });
     }
 
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void theRepairThatIsListedForItsReadTimeoutsAgreesInAllElse(long seed) {
+        assertThat(COMPARISON.disagreements(Recording.named("repair-with-a-replica-down"), seed))
+                .allSatisfy(pair -> {
+                    assertThat(pair.real().name()).isEqualTo("read: timeout");
+                    assertThat(pair.simulated().number())
+                            .isBetween(1.0, pair.real().number());
+                });
+    }
+
     /** Runs the seeds in order, until the result is certain or enough of them agree with an unlisted recording. */
     private static void assertAsListed(String name, int enough) throws IOException {
         boolean isListed = listedAsDisagreeing().contains(name);
