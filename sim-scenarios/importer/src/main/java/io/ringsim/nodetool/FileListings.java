@@ -42,6 +42,9 @@ final class FileListings {
     private static final String SIZE = " +(\\d[\\d.,]* ?(?:bytes|[KMGTP]?i?B))";
     private static final Pattern SNAPSHOT = Pattern.compile("\\S +(\\w+) +(\\w+)" + SIZE + SIZE);
 
+    /** The start of a row: the names of the snapshot, the keyspace and the table. */
+    private static final Pattern SNAPSHOT_NAMES = Pattern.compile("\\S +\\w+ +\\w");
+
     /**
      * The snapshots of a table on a node.
      *
@@ -111,6 +114,7 @@ final class FileListings {
     String readSnapshots(Source source) {
         var owners = new LinkedHashSet<Optional<NodeId>>();
         Optional<NodeId> node = Optional.empty();
+        boolean isInTable = false;
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number);
             node = nodeOf(line, node);
@@ -118,6 +122,7 @@ final class FileListings {
             if (InputFileType.SNAPSHOTS.isIn(line)) {
                 owners.add(node);
                 snapshots.putIfAbsent(node, new TreeMap<>());
+                isInTable = line.contains("Keyspace name");
             } else if (row.find()) {
                 long trueSize = parseSize(row.group(3), source, number);
                 long sizeOnDisk = parseSize(row.group(4), source, number);
@@ -125,9 +130,23 @@ final class FileListings {
                 snapshots
                         .computeIfAbsent(node, any -> new TreeMap<>())
                         .merge(new TableId(row.group(1), row.group(2)), snapshot, Snapshot::max);
+            } else if (endsSnapshotTable(line)) {
+                isInTable = false;
+            } else if (isInTable) {
+                throw BadInputException.at(
+                        source.name(),
+                        number,
+                        "this snapshot cannot be read",
+                        "give its name, keyspace, table and two sizes, separated by spaces");
             }
         }
         return "snapshots " + describe(owners);
+    }
+
+    /** Returns whether a line is the total, the next command, or too short for a row, such as a host name. */
+    private static boolean endsSnapshotTable(String line) {
+        boolean isTooShort = !SNAPSHOT_NAMES.matcher(line).find();
+        return isTooShort || line.contains("Total TrueDiskSpaceUsed") || line.contains("nodetool ");
     }
 
     private static long parseSize(String size, Source source, int line) {
