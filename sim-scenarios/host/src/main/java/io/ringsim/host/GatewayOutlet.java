@@ -44,7 +44,7 @@ final class GatewayOutlet {
             new SnapshotFeed<>(new Members(List.of(), List.of()), Members::eventsSince);
     private final Map<Long, CompletableFuture<?>> pendingStages = new ConcurrentSkipListMap<>();
     private final AtomicLong stageCounter = new AtomicLong();
-    private volatile Optional<String> notReady = Optional.of("the extension is starting");
+    private volatile Optional<String> notReadyReason = Optional.of("the extension is starting");
     private volatile boolean isClosed;
 
     /**
@@ -52,7 +52,7 @@ final class GatewayOutlet {
      * node can be reached, so all previously known members are published as down.
      */
     void update(Optional<String> reason, GatewayMessage.HostStatus host) {
-        notReady = reason;
+        notReadyReason = reason;
         var last = members.latest();
         var next = host.isServing() ? new Members(host.members(), host.down()) : new Members(last.all(), last.all());
         if (!next.equals(last)) {
@@ -61,7 +61,7 @@ final class GatewayOutlet {
     }
 
     Optional<String> notReadyReason() {
-        return notReady;
+        return notReadyReason;
     }
 
     Source<RingEvent, NotUsed> events() {
@@ -88,7 +88,7 @@ final class GatewayOutlet {
     void close() {
         var reason = "the actor system has terminated";
         isClosed = true;
-        notReady = Optional.of(reason);
+        notReadyReason = Optional.of(reason);
         members.close();
         pendingStages
                 .values()

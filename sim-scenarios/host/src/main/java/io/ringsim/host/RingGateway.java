@@ -90,16 +90,12 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
      */
     private static final int SECOND_HOST_TICKS = 3;
 
-    /** How many ticks the ring must be unready before a new reason is logged. */
-    private static final int FIRST_WARNING_TICKS = 9;
-    /** How many ticks pass before the same reason is logged again. */
-    private static final int SAME_WARNING_TICKS = 60;
-
     private final GatewayOutlet outlet;
     private final NodeId self;
     private final Optional<HostNetwork> network;
     private final RequestRouter router;
     private final MemberShutdown shutdown;
+    private final ReadinessLog readinessLog = new ReadinessLog();
     /** The supervisor of the running host, followed by the supervisors that wait for it to stop. */
     private final Deque<Register> supervisors = new ArrayDeque<>();
 
@@ -116,11 +112,9 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private Optional<LocalCoordinator> coordinator = Optional.empty();
     private HostStatus status = HostStatus.notServing("");
     private Optional<RingException> failure = Optional.empty();
-    private boolean isRegistered;
-    private boolean hasSeenRing;
-    private int ticksWaited;
+    private boolean isRegisteredAsHost;
+    private boolean isRegisteredAsClient;
     private int ticksWithTwoHosts;
-    private String lastWarning = "";
 
     static Behavior<Command> create(Duration timeout, GatewayOutlet outlet) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
@@ -166,7 +160,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
                 .onMessage(Configure.class, this::onConfigure)
                 .onMessage(Register.class, this::onRegister)
                 .onMessage(Unregister.class, this::onUnregister)
-                .onMessage(HostChanged.class, changed -> onHostChanged(changed.view()))
+                .onMessage(HostChanged.class, this::onHostChanged)
                 .onMessage(HostsListed.class, hosts -> onListing(hosts.listing()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .onMessage(ShutdownReached.class, this::onShutdownReached)
@@ -199,10 +193,10 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
             send(from, status);
         } else if (message instanceof GatewayMessage.Stopping stopping) {
             shutdown.onAnnounced(from, stopping.stage());
-            return publish();
+            publish();
         } else if (message instanceof HostStatus peerStatus && subscribedHosts.contains(from)) {
             router.update(from, peerStatus);
-            return publish();
+            publish();
         }
         return this;
     }
@@ -212,72 +206,95 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
             send(client, new GatewayMessage.Abandoned(request.id(), /* started= */ false));
             return;
         }
-        var node = coordinator.orElseThrow();
-        var execution = new Execution(client, request.id(), node.actor());
+        var localCoordinator = coordinator.orElseThrow();
+        var execution = new Execution(client, request.id(), localCoordinator.actor());
         executions.add(execution);
         var gateway = getContext().getSelf();
-        node.execute(request).thenAccept(reply -> gateway.tell(new Executed(execution, reply)));
+        localCoordinator.execute(request).thenAccept(reply -> gateway.tell(new Executed(execution, reply)));
     }
 
     private Behavior<Command> onExecuted(Executed executed) {
-        if (executions.remove(executed.execution())) {
-            send(executed.execution().client(), executed.reply());
-        }
+        finish(executed.execution(), executed.reply());
         return this;
+    }
+
+    /** Sends the reply, unless the execution has been abandoned or its client has been lost. */
+    private void finish(Execution execution, Reply reply) {
+        if (executions.remove(execution)) {
+            send(execution.client(), reply);
+        }
     }
 
     private Behavior<Command> onAwaitReady(AwaitReady await) {
         awaitingReady.add(await.result());
-        return publish();
+        publish();
+        return this;
     }
 
     private Behavior<Command> onConfigure(Configure configure) {
         router.configure(configure.settings());
-        return publish();
+        publish();
+        return this;
     }
 
     private Behavior<Command> onRegister(Register register) {
-        if (network.isPresent() && !isRegistered) {
-            isRegistered = true;
+        if (network.isPresent() && !isRegisteredAsHost) {
+            isRegisteredAsHost = true;
             getContext()
                     .getSystem()
                     .receptionist()
                     .tell(Receptionist.register(HOSTS, getContext().getSelf()));
         }
         supervisors.add(register);
-        return supervisors.size() == 1 ? startNextHost() : publish();
-    }
-
-    private Behavior<Command> onUnregister(Unregister ended) {
-        var running = supervisors.peek();
-        supervisors.removeIf(supervised -> supervised.supervisor().equals(ended.supervisor()));
-        if (running == null || !running.supervisor().equals(ended.supervisor())) {
-            return publish();
-        }
-        failure = ended.failure();
-        return startNextHost();
-    }
-
-    private Behavior<Command> startNextHost() {
-        var next = supervisors.peek();
-        if (next != null) {
-            failure = Optional.empty();
-            router.configure(next.settings());
-            next.supervisor().tell(HostSupervisor.Signal.START);
-        }
-        return onHostChanged(HostView.STARTING);
-    }
-
-    private Behavior<Command> onHostChanged(HostView next) {
-        view = next;
-        coordinator = next.coordinator().map(this::updateCoordinator);
-        publish();
-        for (var execution : List.copyOf(executions)) {
-            if (!next.running().contains(execution.node())) {
-                onExecuted(new Executed(execution, new GatewayMessage.Abandoned(execution.id(), /* started= */ true)));
-            }
+        if (supervisors.size() == 1) {
+            startNextHost();
+        } else {
+            publish();
         }
         return this;
+    }
+
+    private Behavior<Command> onUnregister(Unregister unregister) {
+        boolean wasRunning = runningSupervisor().equals(Optional.of(unregister.supervisor()));
+        supervisors.removeIf(registration -> registration.supervisor().equals(unregister.supervisor()));
+        if (wasRunning) {
+            failure = unregister.failure();
+            startNextHost();
+        } else {
+            publish();
+        }
+        return this;
+    }
+
+    private Optional<ActorRef<RingHost.Command>> runningSupervisor() {
+        return Optional.ofNullable(supervisors.peek()).map(Register::supervisor);
+    }
+
+    private void startNextHost() {
+        var registration = supervisors.peek();
+        if (registration != null) {
+            failure = Optional.empty();
+            router.configure(registration.settings());
+            registration.supervisor().tell(HostSupervisor.Signal.START);
+        }
+        updateView(HostView.STARTING);
+    }
+
+    private Behavior<Command> onHostChanged(HostChanged change) {
+        updateView(change.view());
+        return this;
+    }
+
+    /** Publishes the new state of the host, and abandons the executions on nodes that have stopped. */
+    private void updateView(HostView newView) {
+        view = newView;
+        coordinator = view.coordinator().map(this::updateCoordinator);
+        publish();
+        for (var execution : List.copyOf(executions)) {
+            if (!view.running().contains(execution.node())) {
+                finish(execution, new GatewayMessage.Abandoned(execution.id(), /* started= */ true));
+            }
+        }
     }
 
     /** Passes the node's state to the current coordinator, or to a new one if another node coordinates now. */
@@ -306,7 +323,8 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
             }
         }
         subscribeToListedHosts();
-        return publish();
+        publish();
+        return this;
     }
 
     private void subscribeToListedHosts() {
@@ -324,47 +342,43 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         subscribedHosts.remove(lost.peer());
         executions.removeIf(execution -> execution.client().equals(lost.peer()));
         router.onHostLost(lost.peer(), lost.reason());
-        return publish();
+        publish();
+        return this;
     }
 
     private Behavior<Command> onShutdownReached(ShutdownReached reached) {
         shutdown.begin(reached);
         subscribedHosts.forEach(host -> send(host, shutdown.announcement().orElseThrow()));
-        return publish();
+        publish();
+        return this;
     }
 
     private Behavior<Command> onTick() {
         subscribeToListedHosts();
-        ticksWithTwoHosts = supervisors.size() > 1 ? ticksWithTwoHosts + 1 : 0;
-        if (ticksWithTwoHosts >= SECOND_HOST_TICKS) {
-            var second = new HostSupervisor.SecondHost(supervisors.getLast().supervisor());
-            supervisors.element().supervisor().tell(second);
-        }
+        checkForSecondHost();
         publish();
         var reason = notReadyReason();
         router.onTick(reason);
-        logReadiness(reason);
+        reason.ifPresentOrElse(
+                this::logNotReady, () -> readinessLog.onReady(getContext().getLog()));
         return this;
     }
 
-    /** Warns periodically while a caller or a host waits for the ring, and logs the end of such a wait. */
-    private void logReadiness(Optional<String> notReady) {
-        boolean isAwaited = !awaitingReady.isEmpty() || router.hasWaiting() || !supervisors.isEmpty();
-        if (notReady.isEmpty() || !isAwaited) {
-            if (notReady.isEmpty() && !lastWarning.isEmpty()) {
-                getContext().getLog().info("the ring is ready");
-            }
-            ticksWaited = 0;
-            lastWarning = "";
-            return;
+    /** Reports a second host that has waited for too long to the supervisor of the running host. */
+    private void checkForSecondHost() {
+        ticksWithTwoHosts = supervisors.size() > 1 ? ticksWithTwoHosts + 1 : 0;
+        if (ticksWithTwoHosts >= SECOND_HOST_TICKS) {
+            var secondHost = new HostSupervisor.SecondHost(supervisors.getLast().supervisor());
+            supervisors.element().supervisor().tell(secondHost);
         }
+    }
 
-        ticksWaited++;
-        int warningTicks = notReady.get().equals(lastWarning) ? SAME_WARNING_TICKS : FIRST_WARNING_TICKS;
-        if (ticksWaited >= warningTicks) {
-            ticksWaited = 0;
-            lastWarning = notReady.get();
-            getContext().getLog().warn("the ring is not ready: {}", lastWarning);
+    private void logNotReady(String reason) {
+        boolean isAwaited = !awaitingReady.isEmpty() || router.hasWaiting() || !supervisors.isEmpty();
+        if (isAwaited) {
+            readinessLog.onWaiting(reason, getContext().getLog());
+        } else {
+            readinessLog.reset();
         }
     }
 
@@ -390,16 +404,16 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
      * Passes the current state on to the other members, the application and the supervisor, and lets a pending shutdown
      * continue. The host's status is refreshed first, because all later steps depend on it.
      */
-    private Behavior<Command> publish() {
+    private void publish() {
         publishHostStatus();
-        var reason = notReadyReason();
-        outlet.update(reason, router.status());
+        var notReadyReason = notReadyReason();
+        outlet.update(notReadyReason, router.status());
         maybeRegisterAsClient();
-        if (reason.isEmpty() || failure.isPresent()) {
+        boolean isReady = notReadyReason.isEmpty();
+        if (isReady || failure.isPresent()) {
             completeReady(failure);
         }
-        shutdown.maybeProceed(Optional.ofNullable(supervisors.peek()).map(Register::supervisor));
-        return this;
+        shutdown.maybeProceed(runningSupervisor());
     }
 
     private void publishHostStatus() {
@@ -419,23 +433,23 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
 
     /** Registers with the receptionist when a host first serves this member, which shows that the cluster has a ring. */
     private void maybeRegisterAsClient() {
-        if (network.isEmpty() || hasSeenRing) {
+        if (network.isEmpty() || isRegisteredAsClient) {
             return;
         }
         if (router.status().isServing()) {
-            hasSeenRing = true;
+            isRegisteredAsClient = true;
             var registration = Receptionist.register(
                     ClusterFormation.CLIENTS, getContext().getSelf().<Void>unsafeUpcast());
             getContext().getSystem().receptionist().tell(registration);
         }
     }
 
-    private void completeReady(Optional<RingException> reason) {
+    private void completeReady(Optional<RingException> hostFailure) {
         for (var stage : awaitingReady) {
             getContext()
                     .getSystem()
                     .executionContext()
-                    .execute(() -> reason.ifPresentOrElse(
+                    .execute(() -> hostFailure.ifPresentOrElse(
                             stage::completeExceptionally, () -> stage.complete(Done.getInstance())));
         }
         awaitingReady.clear();

@@ -38,7 +38,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +51,8 @@ final class CqlConnection {
     /** The stream id of an error that cannot be attributed to a request. */
     private static final int UNKNOWN_STREAM_ID = 0;
 
-    private static final String VERSIONS = "3/v3, 4/v4, 5/v5";
+    private static final List<String> PROTOCOL_VERSIONS = List.of("3/v3", "4/v4", "5/v5");
+    private static final String CQL_VERSION = "3.4.7";
     private static final String AUTHENTICATOR = "org.apache.cassandra.auth.PasswordAuthenticator";
 
     /**
@@ -172,7 +172,7 @@ final class CqlConnection {
         int version = FrameSplitter.versionOf(bytes);
         if (version < MIN_VERSION || version > MAX_VERSION) {
             var message = "Invalid or unsupported protocol version (" + version + "); supported versions are ("
-                    + VERSIONS + ")";
+                    + String.join(", ", PROTOCOL_VERSIONS) + ")";
             return completed(ConnectionCodec.encodePlain(
                     MAX_VERSION, UNKNOWN_STREAM_ID, error(ErrorCode.PROTOCOL_ERROR, message)));
         }
@@ -181,14 +181,16 @@ final class CqlConnection {
             var message = "Server is in overloaded state. Cannot accept more requests at this point";
             return completed(codec.encode(version, streamId, error(ErrorCode.OVERLOADED, message)));
         }
+        return decodeAndExecute(bytes, version, streamId);
+    }
 
+    private CompletionStage<ByteString> decodeAndExecute(ByteString bytes, int version, int streamId) {
         CompletionStage<CqlResponse> pending;
         try {
             var frame = codec.decode(bytes);
             checkVersionUnchanged(version);
             // A successful STARTUP changes the framing of the connection, so its response is encoded separately.
-            if (frame.message instanceof Startup startup
-                    && rejectionReason(startup).isEmpty()) {
+            if (frame.message instanceof Startup startup) {
                 return completed(onStartup(startup, version, streamId));
             }
             pending = dispatch(frame);
@@ -232,10 +234,8 @@ final class CqlConnection {
                     : CqlResponse.of(response);
         } else if (cause instanceof SyntaxError syntaxError) {
             return error(ErrorCode.SYNTAX_ERROR, String.valueOf(syntaxError.getMessage()));
-        } else if (cause
-                instanceof
-                TimeoutException) { // A running node always replies, so the node must be stopping. Cassandra also
-            // reports OVERLOADED then.
+        } else if (cause instanceof TimeoutException) {
+            // A running node always replies, so the node must be stopping. Cassandra also reports OVERLOADED then.
             return error(ErrorCode.OVERLOADED, "Server is shutting down");
         }
         requests.bugLog()
@@ -247,10 +247,6 @@ final class CqlConnection {
         var message = frame.message;
         if (message instanceof Options && state != State.AUTHENTICATING) {
             return completed(CqlResponse.of(supported()));
-        } else if (message instanceof Startup startup) {
-            // An acceptable STARTUP does not get here, because respond handles it.
-            return completed(
-                    error(ErrorCode.PROTOCOL_ERROR, rejectionReason(startup).orElseThrow()));
         } else if (message instanceof AuthResponse response && state != State.NEW) {
             return logIn(response);
         }
@@ -289,36 +285,36 @@ final class CqlConnection {
 
     private static Supported supported() {
         var options = new TreeMap<String, List<String>>();
-        options.put("PROTOCOL_VERSIONS", List.of(VERSIONS.split(", ")));
+        options.put("PROTOCOL_VERSIONS", PROTOCOL_VERSIONS);
         options.put("COMPRESSION", List.of(Lz4FrameCompressor.NAME));
-        options.put("CQL_VERSION", List.of("3.4.7"));
+        options.put("CQL_VERSION", List.of(CQL_VERSION));
         return new Supported(options);
     }
 
-    /** Returns the reason for rejecting a STARTUP message, or empty if the message is acceptable. */
-    private Optional<String> rejectionReason(Startup startup) {
-        var compression = compression(startup);
-        if (state != State.NEW) {
-            return Optional.of("Unexpected message STARTUP, the connection is already initialized");
+    /** Returns the compression algorithm that the client requests, if any. Throws a protocol error unless it is LZ4. */
+    private static Optional<String> requestedCompression(Startup startup) {
+        String option = startup.options.get(Startup.COMPRESSION_KEY);
+        if (option == null) {
+            return Optional.empty();
         }
-        return compression
-                .filter(name -> !name.equals(Lz4FrameCompressor.NAME))
-                .map(name -> name.equals("snappy")
-                        ? "Compression with snappy is not supported; use lz4"
-                        : "Unknown compression algorithm: " + name);
-    }
-
-    private static Optional<String> compression(Startup startup) {
-        return Optional.ofNullable((@Nullable String) startup.options.get(Startup.COMPRESSION_KEY))
-                .map(name -> name.toLowerCase(Locale.ROOT));
+        String algorithm = option.toLowerCase(Locale.ROOT);
+        return switch (algorithm) {
+            case Lz4FrameCompressor.NAME -> Optional.of(algorithm);
+            case "snappy" -> throw CqlError.protocol("Compression with snappy is not supported; use lz4");
+            default -> throw CqlError.protocol("Unknown compression algorithm: " + algorithm);
+        };
     }
 
     private ByteString onStartup(Startup startup, int version, int streamId) {
+        if (state != State.NEW) {
+            throw CqlError.protocol("Unexpected message STARTUP, the connection is already initialized");
+        }
+        var compression = requestedCompression(startup);
         negotiatedVersion = version;
         startupOptions = startup.options;
         state = authenticator.isLoginRequired() ? State.AUTHENTICATING : State.READY;
         var response = CqlResponse.of(authenticator.isLoginRequired() ? new Authenticate(AUTHENTICATOR) : new Ready());
-        return codec.completeStartup(version, streamId, response, compression(startup));
+        return codec.completeStartup(version, streamId, response, compression);
     }
 
     private CompletionStage<CqlResponse> logIn(AuthResponse response) {

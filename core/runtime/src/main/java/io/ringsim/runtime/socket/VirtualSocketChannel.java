@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * loop.
  */
 public final class VirtualSocketChannel extends SocketChannel implements VirtualChannel {
-    private static final long INITIAL_SYN_TIMEOUT_NANOS =
-            1_000_000_000L; // the initial SYN retransmission timeout on Linux
+    /** The initial SYN retransmission timeout on Linux. */
+    private static final long INITIAL_SYN_TIMEOUT_NANOS = 1_000_000_000L;
+
     private static final long MAX_SYN_TIMEOUT_NANOS = 64_000_000_000L;
 
     private record Pipes(Pipe in, Pipe out) {}

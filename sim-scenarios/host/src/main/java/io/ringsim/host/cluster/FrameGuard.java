@@ -12,10 +12,7 @@ import akka.stream.stage.GraphStageLogic;
 import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
 import io.ringsim.data.Amounts;
-import io.ringsim.network.guard.ByteQueue;
 import io.ringsim.network.guard.ConnectionSlots;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -30,14 +27,7 @@ import org.jspecify.annotations.Nullable;
  * makes it buffer up to 2 GiB.
  */
 final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
-    /** The magic bytes that start a connection. The stream id follows them. */
-    private static final byte[] MAGIC = "AKKA".getBytes(StandardCharsets.US_ASCII);
-
-    private static final int HEADER_BYTES = MAGIC.length + 1;
-
-    private static final int CONTROL_STREAM = 1;
-
-    private static final String HEADER_TIMER = "header";
+    private static final String FIRST_FRAME_TIMER = "first-frame";
     private static final String RETRY_TIMER = "retry";
 
     /**
@@ -45,15 +35,6 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
      * repeats a handshake.
      */
     private static final Duration RETRY_AGE = Duration.ofMillis(500);
-
-    /** The size of the little-endian length that precedes each frame. */
-    private static final int LENGTH_BYTES = Integer.BYTES;
-
-    /** The size of Artery's header, which is the smallest possible frame. */
-    private static final int MIN_FRAME_BYTES = ArteryEnvelope.HEADER_BYTES;
-
-    /** The size above which the frames of a peer that is not trusted are discarded. */
-    private static final int MAX_SCREENED_BYTES = 128 << 10;
 
     private static final int MAX_SCREENED_CONNECTIONS = 256;
 
@@ -89,7 +70,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
     private final int maxStreamId;
     private final int maxFrameBytes;
-    private final Duration headerTimeout;
+    private final Duration firstFrameTimeout;
     private final Screen screen;
     private final Consumer<String> onRefused;
     private final ConnectionSlots screenedConnections = new ConnectionSlots(MAX_SCREENED_CONNECTIONS);
@@ -99,14 +80,15 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
      *
      * @param maxStreamId the highest stream id: 2, or 3 if the stream for large messages is enabled
      * @param maxFrameBytes the maximum frame size in bytes
-     * @param headerTimeout the time within which a connection must deliver its first acceptable frame
-     * @param onRefused receives the reason when a connection is closed
+     * @param firstFrameTimeout the time within which a connection must deliver its first acceptable frame
+     * @param onRefused receives the reason when a connection is refused
      */
-    FrameGuard(int maxStreamId, int maxFrameBytes, Duration headerTimeout, Screen screen, Consumer<String> onRefused) {
+    FrameGuard(
+            int maxStreamId, int maxFrameBytes, Duration firstFrameTimeout, Screen screen, Consumer<String> onRefused) {
         this.maxStreamId = maxStreamId;
         this.screen = screen;
         this.maxFrameBytes = maxFrameBytes;
-        this.headerTimeout = headerTimeout;
+        this.firstFrameTimeout = firstFrameTimeout;
         this.onRefused = onRefused;
     }
 
@@ -120,25 +102,15 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         return new Connection();
     }
 
-    /** The state of one connection. Its bytes arrive in chunks that may end anywhere in the header or in a frame. */
+    /** The state of one connection. */
     private final class Connection extends TimerGraphStageLogic {
-        /** The bytes of an untrusted peer that do not yet form a complete frame. */
-        private final ByteQueue unscreened = new ByteQueue();
+        private final FramingValidator framing = new FramingValidator(maxStreamId, maxFrameBytes);
+        private final FrameFilter frameFilter = new FrameFilter(screen, this::releaseSlot);
         /** This connection's place among the screened connections. It is released when the peer becomes trusted. */
         private ConnectionSlots.@Nullable Slot slot;
-        /** The remaining bytes of a frame that is discarded, because it exceeds {@link #MAX_SCREENED_BYTES}. */
-        private int bytesToSkip;
 
-        private int streamId;
         private boolean isRetry;
-        private boolean isTrusted;
         private boolean hasPassedFrame;
-        private int headerBytesRead;
-        private long frameBytesLeft;
-        private int lengthBytesRead;
-
-        /** The length of the next frame, as far as its bytes have been read. */
-        private int nextFrameLength;
 
         private Connection() {
             super(shape);
@@ -148,7 +120,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                     if (isClosed(out)) {
                         completeStage();
                     } else {
-                        checkAndForward(grab(in));
+                        onChunk(grab(in));
                     }
                 }
 
@@ -166,7 +138,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                     pull(in);
                 }
 
-                /** Akka's TLS stage cancels before it reports why a handshake failed. The header timeout limits the wait. */
+                /** Akka's TLS stage cancels before it reports why a handshake failed. A timer limits the wait. */
                 @Override
                 public void onDownstreamFinish(Throwable cause) {
                     if (hasPassedFrame) {
@@ -180,8 +152,9 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         public void preStart() {
             var onEvicted = this.<String>createAsyncCallback(this::refuse);
             slot = screenedConnections.add(
-                    "", () -> onEvicted.invoke("was the oldest of too many connections from unknown peers"));
-            scheduleOnce(HEADER_TIMER, headerTimeout);
+                    /* address= */ "",
+                    () -> onEvicted.invoke("was the oldest of too many connections from unknown peers"));
+            scheduleOnce(FIRST_FRAME_TIMER, firstFrameTimeout);
             scheduleOnce(RETRY_TIMER, RETRY_AGE);
         }
 
@@ -199,103 +172,28 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         @Override
         public void onTimer(Object key) {
             isRetry = true; // Either timer shows that the connection has been open for a while.
-            if (HEADER_TIMER.equals(key) && !hasPassedFrame) {
-                refuse("completed no handshake within " + Amounts.duration(headerTimeout));
+            if (FIRST_FRAME_TIMER.equals(key) && !hasPassedFrame) {
+                refuse("completed no handshake within " + Amounts.duration(firstFrameTimeout));
             }
         }
 
-        /** Validates the header bytes and frame lengths in a chunk, and then forwards the bytes that may pass. */
-        private void checkAndForward(ByteString bytes) {
-            int headerLength = Math.min(bytes.length(), HEADER_BYTES - headerBytesRead);
-            int offset = 0;
-            while (offset < bytes.length()) {
-                if (headerBytesRead < HEADER_BYTES) {
-                    if (!readHeaderByte(bytes.apply(offset))) {
-                        refuse("did not start with Artery's header");
-                        return;
-                    }
-                    offset++;
-                } else if (frameBytesLeft > 0) {
-                    long passed = Math.min(frameBytesLeft, bytes.length() - offset);
-                    frameBytesLeft -= passed;
-                    offset += (int) passed;
-                } else {
-                    nextFrameLength |= Byte.toUnsignedInt(bytes.apply(offset)) << (Byte.SIZE * lengthBytesRead);
-                    offset++;
-                    lengthBytesRead++;
-                    if (lengthBytesRead == LENGTH_BYTES && !tryBeginFrame()) {
-                        refuse("announced a frame of " + Integer.toUnsignedString(nextFrameLength)
-                                + " bytes, but the valid range is " + MIN_FRAME_BYTES + " to " + maxFrameBytes);
-                        return;
-                    }
-                }
+        private void onChunk(ByteString chunk) {
+            try {
+                ByteString frames = framing.validate(chunk);
+                forward(frameFilter.filter(frames, framing.isControlStream(), isRetry));
+            } catch (FramingException e) {
+                refuse(String.valueOf(e.getMessage()));
             }
-            forward(isTrusted ? bytes : screen(bytes.drop(headerLength)));
         }
 
-        private void forward(ByteString passed) {
-            if (passed.isEmpty()) {
+        private void forward(ByteString frames) {
+            if (frames.isEmpty()) {
                 pull(in);
             } else {
                 // The header waits for the first frame, because Akka logs a stack trace if a connection ends within it.
-                push(out, hasPassedFrame ? passed : connectionHeader().concat(passed));
+                push(out, hasPassedFrame ? frames : framing.header().concat(frames));
                 hasPassedFrame = true;
             }
-        }
-
-        private ByteString connectionHeader() {
-            return ByteString.fromArray(MAGIC).concat(ByteString.fromInts(streamId));
-        }
-
-        /** Buffers bytes whose frame lengths are valid, and returns the frames that may pass. */
-        private ByteString screen(ByteString bytes) {
-            unscreened.add(bytes);
-            var passed = ByteString.emptyByteString();
-            skipOversizedFrame();
-            while (unscreened.size() >= LENGTH_BYTES + MIN_FRAME_BYTES) {
-                var start = unscreened.peek(LENGTH_BYTES + MIN_FRAME_BYTES);
-                int size = LENGTH_BYTES + start.iterator().getInt(ByteOrder.LITTLE_ENDIAN);
-                if (screen.isTrusted(ArteryEnvelope.uidOf(start.drop(LENGTH_BYTES)))) {
-                    isTrusted = true;
-                    releaseSlot();
-                    return passed.concat(unscreened.take(unscreened.size()));
-                } else if (size > MAX_SCREENED_BYTES) {
-                    bytesToSkip = size;
-                    skipOversizedFrame();
-                } else if (unscreened.size() < size) {
-                    break;
-                } else {
-                    var frame = unscreened.take(size);
-                    if (screen.admits(frame.drop(LENGTH_BYTES), streamId == CONTROL_STREAM, isRetry)) {
-                        passed = passed.concat(frame);
-                    }
-                }
-            }
-            return passed;
-        }
-
-        /** Discards the buffered part of an oversized frame. If more of that frame is to come, the buffer is then empty. */
-        private void skipOversizedFrame() {
-            bytesToSkip -=
-                    unscreened.take(Math.min(bytesToSkip, unscreened.size())).size();
-        }
-
-        /** Consumes the next byte of the connection's header, and returns whether it is valid. */
-        private boolean readHeaderByte(byte next) {
-            int index = headerBytesRead++;
-            streamId = next; // the last byte of the header
-            return index < MAGIC.length ? next == MAGIC[index] : next >= 1 && next <= maxStreamId;
-        }
-
-        /** Starts the frame whose length has just been read. Returns false if that length is out of range. */
-        private boolean tryBeginFrame() {
-            if (nextFrameLength < MIN_FRAME_BYTES || nextFrameLength > maxFrameBytes) {
-                return false;
-            }
-            frameBytesLeft = nextFrameLength;
-            nextFrameLength = 0;
-            lengthBytesRead = 0;
-            return true;
         }
 
         private void refuse(String reason) {

@@ -20,7 +20,7 @@ import scala.concurrent.Future;
 @RealWorld("listens on a real port")
 final class GuardedTransport extends ArteryTcpTransport {
     private static final AkkaField CONNECTION = AkkaField.of(ArteryTcpTransport.class, "inboundConnectionFlow");
-    private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration FIRST_FRAME_TIMEOUT = Duration.ofSeconds(10);
 
     // Artery's stream ids.
     private static final int ORDINARY_STREAM = 2;
@@ -40,7 +40,7 @@ final class GuardedTransport extends ArteryTcpTransport {
         this.unknownPeers = hasTls ? Optional.empty() : Optional.of(new UnknownPeers(this, this::onRefused));
         var screen = unknownPeers.<FrameGuard.Screen>map(peers -> peers).orElse(FrameGuard.TRUST_ALL);
         int maxStreamId = largeMessageChannelEnabled() ? LARGE_MESSAGE_STREAM : ORDINARY_STREAM;
-        this.guard = new FrameGuard(maxStreamId, maxFrameBytes, HEADER_TIMEOUT, screen, this::onRefused);
+        this.guard = new FrameGuard(maxStreamId, maxFrameBytes, FIRST_FRAME_TIMEOUT, screen, this::onRefused);
         guardConnections(); // connections can arrive before the streams run
     }
 
