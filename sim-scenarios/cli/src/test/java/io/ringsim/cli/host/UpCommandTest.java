@@ -156,6 +156,18 @@ class UpCommandTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"n2 xyz n1", "n2 join n1", "n2 replace"})
+    void aCorruptRequestOfAnAddedNodeIsNotExecuted(String request, @TempDir Path folder) throws IOException {
+        DataFormat.claim(folder);
+        var file = Files.writeString(folder.resolve("added-nodes"), request + "\tdatacenter1\track1\t7");
+
+        var ran = CommandResult.with("up", "--nodes", "1", "--port", "0", "--directory", folder.toString());
+
+        assertThat(ran.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
+        assertThat(ran.err()).startsWith("ringsim up: " + file + " is malformed");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"n1", "."})
     void aFileInPlaceOfADirectoryIsNotBlamedOnThePort(String data, @TempDir Path folder) throws IOException {
         DataFormat.claim(folder);

@@ -35,7 +35,7 @@ public final class AddedNodes {
                             .map(line -> parse(line, settings.partitioner()))
                             .filter(node -> !settings.nodes().containsKey(node.node()))
                             .toList();
-        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+        } catch (IllegalArgumentException malformed) {
             throw new DataFormat.Unsupported(
                     settings.directory().resolve(FILE)
                             + " is malformed; restore it from a backup, or delete it if no node was added to the running host",
@@ -65,6 +65,9 @@ public final class AddedNodes {
 
     private static JoinRequest parse(String line, Partitioner partitioner) {
         var fields = List.of(line.split("\t", -1));
+        if (fields.size() < TOKENS_FROM) {
+            throw new IllegalArgumentException("no datacenter or rack in: " + line);
+        }
         var head = List.of(fields.get(0).split(" ", -1));
         var node = new NodeId(head.get(0));
         var location = new Location(fields.get(1), fields.get(2));
@@ -72,8 +75,13 @@ public final class AddedNodes {
         if (head.size() == 1) {
             return new Bootstrap(node, location, tokens);
         }
-        return head.get(1).equals(OperationKind.JOIN.toString())
-                ? new Join(node, location, tokens)
-                : new Replace(node, new NodeId(head.get(2)), location);
+        String operation = head.get(1);
+        if (head.size() == 2 && operation.equals(OperationKind.JOIN.toString())) {
+            return new Join(node, location, tokens);
+        }
+        if (head.size() == 3 && operation.equals(OperationKind.REPLACE.toString())) {
+            return new Replace(node, new NodeId(head.get(2)), location);
+        }
+        throw new IllegalArgumentException("unknown request: " + fields.get(0));
     }
 }
