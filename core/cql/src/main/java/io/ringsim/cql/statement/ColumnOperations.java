@@ -135,14 +135,24 @@ final class ColumnOperations {
                 "Cannot set the value of counter column " + column.name()
                         + " (counters can only be incremented/decremented, not set)");
         var delta = terms.compile(assignment.value(), Receiver.of(column)).emptyAsNull();
-        int sign = assignment.change() == Change.ADD ? 1 : -1;
+        boolean isIncrement = assignment.change() == Change.ADD;
         return Operation.withoutRead(column, builder -> {
             var value = delta.compute(builder.scope());
             check(!value.isNull(), "Invalid null value for counter increment/decrement");
             if (value.isPresent()) {
-                builder.incrementCounter(column, sign * value.bytes().longAt(0));
+                long amount = value.bytes().longAt(0);
+                builder.incrementCounter(column, isIncrement ? amount : negate(amount));
             }
         });
+    }
+
+    /** Returns the delta of a decrement, and rejects an overflow like Cassandra's {@code Constants.Substracter}. */
+    private static long negate(long amount) {
+        check(
+                amount != Long.MIN_VALUE,
+                "The negation of " + Long.MIN_VALUE
+                        + " overflows supported counter precision (signed 8 bytes integer)");
+        return -amount;
     }
 
     private Operation setField(Column column, Statement.Assignment assignment) {

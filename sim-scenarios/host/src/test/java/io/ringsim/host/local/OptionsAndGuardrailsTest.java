@@ -168,6 +168,8 @@ class OptionsAndGuardrailsTest {
                 .hasMessage("Batch too large");
         assertThatThrownBy(() -> warnings(update, large, range(0, 300)))
                 .hasMessageStartingWith("Rejected an oversized mutation");
+        assertThatThrownBy(() -> warnings("UPDATE counted SET n = n - ? WHERE p = 0", Long.MIN_VALUE))
+                .hasMessageStartingWith("The negation of -9223372036854775808 overflows");
         assertThat(warnings(count, range(0, 10))).isEmpty();
         assertThat(warnings(count, range(0, 11)))
                 .startsWith("Unlogged batch covering 11 partitions detected against table [k.counted]");
