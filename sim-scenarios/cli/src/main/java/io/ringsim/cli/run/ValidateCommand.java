@@ -104,7 +104,7 @@ public final class ValidateCommand implements Callable<Integer> {
                 .csv("remedy", Problem::remedy);
         switch (output.format()) {
             case TEXT -> results.forEach(this::printText);
-            case CSV -> errors.rows().forEach(error -> shell.out().print(Csv.line(errors, error)));
+            case CSV -> shell.out().print(Csv.of(errors));
             case JSON, NDJSON ->
                 Printout.of(DataTable.of(results.stream().map(Checked::json).toList()))
                         .print(shell, output.format());

@@ -65,6 +65,12 @@ class ValidateCommandTest {
     }
 
     @Test
+    void csvStartsWithAHeader() {
+        assertThat(CommandResult.with("validate", BAD, "--format", "csv").out())
+                .startsWith("file,line,column,what,remedy\n" + BAD + ",2,");
+    }
+
+    @Test
     void publishesTheSchema() {
         assertThat(CommandResult.with("validate", "--schema")
                         .json()
