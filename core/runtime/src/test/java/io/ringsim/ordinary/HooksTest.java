@@ -163,6 +163,22 @@ class HooksTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway")
+    void collectionsRejectNullLikeThoseOfTheJdk() {
+        List<Supplier<?>> calls = List.of(
+                () -> Set.of("a").contains(null),
+                () -> Set.copyOf(List.of("a")).contains(null),
+                () -> Map.of("a", 1).get(null),
+                () -> Map.of("a", 1).getOrDefault(null, 2),
+                () -> Map.of("a", 1).containsValue(null),
+                () -> Map.copyOf(Map.of("a", 1)).containsKey(null),
+                () -> Stream.of("a", null).collect(Collectors.toUnmodifiableSet()),
+                () -> Stream.of("a", null).collect(Collectors.toUnmodifiableMap(key -> key, key -> 1)));
+
+        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::get).isInstanceOf(NullPointerException.class));
+    }
+
+    @Test
     void asynchronousStagesRunInTheSimulation() {
         try (var simulation = Simulation.seeded(1)) {
             var threads = new ArrayList<String>();

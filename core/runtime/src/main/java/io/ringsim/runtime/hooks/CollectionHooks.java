@@ -12,11 +12,12 @@ import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hooks that the Java agent calls in place of {@code Set.of}, {@code Map.of} and similar factories, whose iteration
- * order changes with every JVM start. The replacements are also immutable, but iterate in insertion order. Only
- * instrumented code may call these methods.
+ * order changes with every JVM start. The replacements are also immutable and reject null, but iterate in insertion
+ * order. Only instrumented code may call these methods.
  */
 @API(status = API.Status.INTERNAL)
 public final class CollectionHooks {
@@ -225,22 +226,20 @@ public final class CollectionHooks {
         return mapOf(keysAndValues);
     }
 
-    public static Set<?> copyOfSet(Collection<?> elements) {
-        elements.forEach(Objects::requireNonNull);
-        return Collections.unmodifiableSet(new LinkedHashSet<Object>(elements));
+    public static <T> Set<T> copyOfSet(Collection<T> elements) {
+        var set = new NullRejectingSet<T>();
+        elements.forEach(element -> set.add(Objects.requireNonNull(element)));
+        return Collections.unmodifiableSet(set);
     }
 
-    public static Map<?, ?> copyOfMap(Map<?, ?> entries) {
-        entries.forEach((key, value) -> {
-            Objects.requireNonNull(key);
-            Objects.requireNonNull(value);
-        });
-        return Collections.unmodifiableMap(new LinkedHashMap<Object, Object>(entries));
+    public static <K, V> Map<K, V> copyOfMap(Map<K, V> entries) {
+        var map = new NullRejectingMap<K, V>();
+        entries.forEach((key, value) -> map.put(Objects.requireNonNull(key), Objects.requireNonNull(value)));
+        return Collections.unmodifiableMap(map);
     }
 
     public static <T> Collector<T, ?, Set<T>> toUnmodifiableSet() {
-        return Collectors.collectingAndThen(
-                Collectors.toCollection(LinkedHashSet<T>::new), Collections::unmodifiableSet);
+        return Collectors.collectingAndThen(Collectors.toCollection(LinkedHashSet<T>::new), CollectionHooks::copyOfSet);
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
@@ -253,11 +252,11 @@ public final class CollectionHooks {
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
             Function<? super T, ? extends K> key, Function<? super T, ? extends V> value, BinaryOperator<V> merge) {
         return Collectors.collectingAndThen(
-                Collectors.toMap(key, value, merge, LinkedHashMap<K, V>::new), Collections::unmodifiableMap);
+                Collectors.toMap(key, value, merge, LinkedHashMap<K, V>::new), CollectionHooks::copyOfMap);
     }
 
     private static Set<?> setOf(Object... elements) {
-        var set = new LinkedHashSet<Object>();
+        var set = new NullRejectingSet<Object>();
         for (Object element : elements) {
             if (!set.add(Objects.requireNonNull(element))) {
                 throw new IllegalArgumentException("duplicate element: " + element);
@@ -267,7 +266,7 @@ public final class CollectionHooks {
     }
 
     private static Map<?, ?> mapOf(Object... keysAndValues) {
-        var map = new LinkedHashMap<Object, Object>();
+        var map = new NullRejectingMap<Object, Object>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             var key = Objects.requireNonNull(keysAndValues[i]);
             if (map.put(key, Objects.requireNonNull(keysAndValues[i + 1])) != null) {
@@ -275,5 +274,36 @@ public final class CollectionHooks {
             }
         }
         return Collections.unmodifiableMap(map);
+    }
+
+    /** A set that throws on a lookup of null, so that code which fails without the agent also fails with it. */
+    private static final class NullRejectingSet<T> extends LinkedHashSet<T> {
+        @Override
+        public boolean contains(Object element) {
+            return super.contains(Objects.requireNonNull(element));
+        }
+    }
+
+    /** A map that throws on a lookup of null, like {@link NullRejectingSet}. */
+    private static final class NullRejectingMap<K, V> extends LinkedHashMap<K, V> {
+        @Override
+        public @Nullable V get(Object key) {
+            return super.get(Objects.requireNonNull(key));
+        }
+
+        @Override
+        public V getOrDefault(Object key, V defaultValue) {
+            return super.getOrDefault(Objects.requireNonNull(key), defaultValue);
+        }
+
+        @Override
+        public boolean containsKey(Object key) {
+            return super.containsKey(Objects.requireNonNull(key));
+        }
+
+        @Override
+        public boolean containsValue(Object value) {
+            return super.containsValue(Objects.requireNonNull(value));
+        }
     }
 }
