@@ -2,6 +2,7 @@ package io.ringsim.scenario.conformance;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Map;
 final class Comparison {
     private final List<Recording> recordings;
     private final List<String> overrides;
+    private final Duration latencyAfterRestart;
     private final Map<String, Map<String, Observations>> runs = new HashMap<>();
 
     /** A real quantity and its simulated counterpart. */
@@ -32,8 +34,14 @@ final class Comparison {
      * @param overrides settings that replace those of the rings, such as {@code model.ring_delay=1s}
      */
     Comparison(List<Recording> recordings, List<String> overrides) {
+        this(recordings, overrides, Duration.ZERO);
+    }
+
+    /** Creates a comparison in which the messages of a restarted node have the given latency, unless it is zero. */
+    Comparison(List<Recording> recordings, List<String> overrides, Duration latencyAfterRestart) {
         this.recordings = recordings;
         this.overrides = overrides;
+        this.latencyAfterRestart = latencyAfterRestart;
     }
 
     /** Returns the quantities of a simulated run. Without a real run, it has all that the recorder would observe. */
@@ -42,7 +50,8 @@ final class Comparison {
                 .filter(other -> includes(other.series(), recording))
                 .max(Comparator.comparingInt(other -> other.series().size()))
                 .orElse(recording);
-        var series = runs.computeIfAbsent(last.name() + " " + seed, any -> Replay.of(last, seed, overrides));
+        var series = runs.computeIfAbsent(
+                last.name() + " " + seed, any -> Replay.of(last, seed, overrides, latencyAfterRestart));
         var run = requireNonNull(series.get(recording.name()));
         return run.quantities(recording.isRecorded() ? recording.observed() : asPolledAtFirstNode(run));
     }

@@ -3,13 +3,16 @@ package io.ringsim.scenario.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.conformance.Comparison.Pair;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,10 @@ class ConformanceTest {
     private static final List<Recording> RECORDINGS =
             Recording.all().stream().filter(Recording::isRecorded).toList();
     private static final Comparison COMPARISON = new Comparison(RECORDINGS, List.of());
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, TestTier.choose(4, SEEDS));
+    }
 
     static List<String> names() {
         return RECORDINGS.stream().map(Recording::name).toList();
@@ -68,7 +75,7 @@ class ConformanceTest {
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void theRepairThatIsListedForItsReadTimeoutsAgreesInAllElse(long seed) {
         assertThat(COMPARISON.disagreements(Recording.named("repair-with-a-replica-down"), seed))
                 .allSatisfy(pair -> {
@@ -76,6 +83,17 @@ class ConformanceTest {
                     assertThat(pair.simulated().number())
                             .isBetween(1.0, pair.real().number());
                 });
+    }
+
+    /** The dynamic snitch avoids the slower node, and therefore sends more reads to the replica that is then killed. */
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theReadTimeoutsOfThatRepairAgreeIfTheRestartedNodeIsSlower(long seed) {
+        var recording = Recording.named("repair-with-a-replica-down");
+        var comparison = new Comparison(List.of(recording), List.of(), Duration.ofMillis(3));
+
+        assertThat(comparison.disagreements(recording, seed)).isEmpty();
     }
 
     /** Runs the seeds in order, until the result is certain or enough of them agree with an unlisted recording. */

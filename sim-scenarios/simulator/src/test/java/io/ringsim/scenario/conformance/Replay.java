@@ -39,24 +39,27 @@ final class Replay {
     private final SimulatedLog log;
     private final ScriptedRun run;
     private final Recording recording;
+    private final Duration latencyAfterRestart;
     private final List<RingClients> clients = new ArrayList<>();
     private Map<String, Double> seen = new TreeMap<>();
     private int seenEvents;
 
-    private Replay(SimulatedLog log, ScriptedRun run, Recording recording) {
+    private Replay(SimulatedLog log, ScriptedRun run, Recording recording, Duration latencyAfterRestart) {
         this.log = log;
         this.run = run;
         this.recording = recording;
+        this.latencyAfterRestart = latencyAfterRestart;
     }
 
     /** Repeats a recording after its predecessors, and returns the observations of each by name. */
-    static Map<String, Observations> of(Recording last, long seed, List<String> overrides) {
+    static Map<String, Observations> of(
+            Recording last, long seed, List<String> overrides, Duration latencyAfterRestart) {
         var log = new SimulatedLog();
         var observed = new LinkedHashMap<String, Observations>();
         try (var run = new ScriptedRun(last.scenario(overrides), seed, log)) {
             run.ring().runFor(WARM_UP);
             for (var recording : last.series()) {
-                observed.put(recording.name(), new Replay(log, run, recording).repeat());
+                observed.put(recording.name(), new Replay(log, run, recording, latencyAfterRestart).repeat());
             }
         }
         return observed;
@@ -145,7 +148,7 @@ final class Replay {
         log.addAction(action.kind() == Kind.COUNT_ROWS ? countRows(action) : action);
         switch (action.kind()) {
             case JOIN -> join(action);
-            case START -> run.ring().node(node).start();
+            case START -> restart(node);
             case SIGKILL -> kill(node);
             case SIGTERM -> terminate(node);
             case SIGSTOP -> run.ring().node(node).pause();
@@ -175,6 +178,13 @@ final class Replay {
             run.inject("do: bootstrap, node: " + node + ", dc: " + location[0] + ", rack: " + location[1]);
         } else {
             run.inject("do: replace, node: " + node + ", dead: " + action.detail());
+        }
+    }
+
+    private void restart(String node) {
+        run.ring().node(node).start();
+        if (!latencyAfterRestart.isZero()) {
+            run.inject("fault: delay, from: " + node + ", latency: " + latencyAfterRestart.toMillis() + "ms");
         }
     }
 
