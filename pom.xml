@@ -798,7 +798,6 @@
             <exclude>io/ringsim/runtime/WorldConfig.java</exclude>
             <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
             <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
-            <exclude>io/ringsim/runtime/junit/Seeds.java</exclude>
           </sourceFileExcludes>
           <!-- Javadoc finds the excluded types in the module's own jar. -->
           <additionalDependencies>

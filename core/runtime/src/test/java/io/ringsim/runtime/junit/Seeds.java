@@ -3,11 +3,9 @@ package io.ringsim.runtime.junit;
 import io.ringsim.runtime.commandline.SeedRange;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Selects the seeds of a test from the properties {@code ringsim.seed} and {@code ringsim.seeds}. Thread-safe. */
-@API(status = API.Status.INTERNAL)
 public final class Seeds {
     private Seeds() {}
 
