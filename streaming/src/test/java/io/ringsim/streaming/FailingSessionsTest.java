@@ -243,9 +243,7 @@ class FailingSessionsTest {
             var events = ring.stream(joiner, "p", move(source, joiner, 0, 1000));
             ring.simulation.runFor(Duration.ofSeconds(15));
 
-            ring.network
-                    .partition(LinkSet.between(List.of(source), List.of(joiner)))
-                    .healAfter(Duration.ofSeconds(20));
+            ring.partitionFor(LinkSet.between(List.of(source), List.of(joiner)), Duration.ofSeconds(20));
 
             assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
             assertThat(finished(events).succeeded()).isTrue();

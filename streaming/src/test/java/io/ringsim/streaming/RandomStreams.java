@@ -162,7 +162,7 @@ final class RandomStreams {
                 : LinkSet.oneWay(List.of(one), List.of(other));
         switch (random.nextInt(4)) {
             case 0 -> {
-                ring.network.partition(links).healAfter(Duration.ofSeconds(random.nextInt(600)));
+                ring.partitionFor(links, Duration.ofSeconds(random.nextInt(600)));
                 return "partition " + links;
             }
             case 1 -> {

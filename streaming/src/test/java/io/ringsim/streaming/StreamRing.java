@@ -14,6 +14,7 @@ import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.NetworkSettings;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.ring.KeyspaceRanges;
@@ -286,6 +287,12 @@ final class StreamRing implements AutoCloseable {
 
     static RangeStreamer.Finished finished(List<RangeStreamer.Event> events) {
         return (RangeStreamer.Finished) events.get(events.size() - 1);
+    }
+
+    /** Partitions the links, and heals the partition after {@code duration}. */
+    void partitionFor(LinkSet links, Duration duration) {
+        var partition = network.partition(links);
+        simulation.events().schedule(duration.toNanos(), partition::heal);
     }
 
     boolean runUntilFinished(List<RangeStreamer.Event> events, Duration within) {

@@ -38,9 +38,7 @@ class StreamingReplayTest {
             var events = ring.stream(
                     joiner, "p", move(one, joiner, 0, 500), move(other, joiner, 500, 1000), move(joiner, one, 0, 10));
             ring.simulation.runFor(Duration.ofSeconds(3));
-            ring.network
-                    .partition(LinkSet.between(List.of(other), List.of(joiner)))
-                    .healAfter(Duration.ofSeconds(10));
+            ring.partitionFor(LinkSet.between(List.of(other), List.of(joiner)), Duration.ofSeconds(10));
 
             ring.runUntilFinished(events, StreamRing.AN_HOUR);
 

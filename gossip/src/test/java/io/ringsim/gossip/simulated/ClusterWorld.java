@@ -1,5 +1,6 @@
 package io.ringsim.gossip.simulated;
 
+import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.NetworkSettings;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.ring.Endpoint;
@@ -94,6 +95,12 @@ final class ClusterWorld implements AutoCloseable {
 
     ObservedView received(String name) {
         return members.viewOf(name);
+    }
+
+    /** Partitions the links, and heals the partition after {@code duration}. */
+    void partitionFor(LinkSet links, Duration duration) {
+        var partition = network.partition(links);
+        simulation.events().schedule(duration.toNanos(), partition::heal);
     }
 
     void run(long seconds) {

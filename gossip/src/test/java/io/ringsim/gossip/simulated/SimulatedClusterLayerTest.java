@@ -158,19 +158,18 @@ class SimulatedClusterLayerTest {
         var name = random.pick(nodes);
         boolean runs = world.running.contains(name);
         switch (random.nextInt(8)) {
-            case 0 ->
-                world.network.partition(LinkSet.around(ids(name))).healAfter(Duration.ofMillis(random.nextInt(30_000)));
+            case 0 -> world.partitionFor(LinkSet.around(ids(name)), Duration.ofMillis(random.nextInt(30_000)));
             case 1 ->
-                world.network
-                        .partition(LinkSet.oneWay(ids(name), ids(random.pick(nodes), random.pick(nodes))))
-                        .healAfter(Duration.ofMillis(random.nextInt(30_000)));
+                world.partitionFor(
+                        LinkSet.oneWay(ids(name), ids(random.pick(nodes), random.pick(nodes))),
+                        Duration.ofMillis(random.nextInt(30_000)));
             case 2 -> {
                 int half = nodes.size() / 2;
-                world.network
-                        .partition(LinkSet.between(
+                world.partitionFor(
+                        LinkSet.between(
                                 ids(nodes.subList(0, half).toArray(String[]::new)),
-                                ids(nodes.subList(half, nodes.size()).toArray(String[]::new))))
-                        .healAfter(Duration.ofMillis(random.nextInt(60_000)));
+                                ids(nodes.subList(half, nodes.size()).toArray(String[]::new))),
+                        Duration.ofMillis(random.nextInt(60_000)));
             }
             case 3 -> world.network.impair(LinkSet.all(), 0.3, 0.1, 0.1);
             case 4 -> world.network.heal();

@@ -1,20 +1,16 @@
 package io.ringsim.network.simulated;
 
-import java.time.Duration;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** A network partition: a set of links that drop all messages until the partition is healed. */
 public final class CutLinks {
     private final LinkSet links;
     private final Consumer<CutLinks> onHeal;
-    private final BiConsumer<Duration, Runnable> scheduler;
     private boolean isHealed;
 
-    CutLinks(LinkSet links, Consumer<CutLinks> onHeal, BiConsumer<Duration, Runnable> scheduler) {
+    CutLinks(LinkSet links, Consumer<CutLinks> onHeal) {
         this.links = links;
         this.onHeal = onHeal;
-        this.scheduler = scheduler;
     }
 
     public LinkSet links() {
@@ -27,12 +23,6 @@ public final class CutLinks {
             isHealed = true;
             onHeal.accept(this);
         }
-    }
-
-    /** Schedules the partition to heal after {@code duration}. */
-    public CutLinks healAfter(Duration duration) {
-        scheduler.accept(duration, this::heal);
-        return this;
     }
 
     public boolean isHealed() {

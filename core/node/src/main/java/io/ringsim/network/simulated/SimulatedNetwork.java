@@ -12,7 +12,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.VirtualClock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -172,7 +171,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Drops all messages on the given links, including those already in flight. */
     public CutLinks partition(LinkSet links) {
-        var partition = new CutLinks(links, this::removePartition, this::scheduleAfter);
+        var partition = new CutLinks(links, this::removePartition);
         wire.links.partitions.add(partition);
         wire.notifyRoutesChanged();
         wire.observers.forEach(observer -> observer.onPartitioned(partition));
@@ -364,7 +363,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Schedules the keep-alive checks that close idle connections across a partition. */
     private void scheduleKeepAliveChecks(CutLinks partition) {
-        scheduleAfter(Duration.ofNanos(wire.keepAliveNanos()), () -> {
+        wire.schedule(wire.now() + wire.keepAliveNanos(), () -> {
             if (!partition.isHealed() && closeTimedOutConnections(partition.links())) {
                 scheduleKeepAliveChecks(partition);
             }
@@ -392,10 +391,6 @@ public final class SimulatedNetwork implements Network {
     /** Returns whether the links include either direction of a flow. */
     private static boolean crosses(LinkSet links, Flow flow) {
         return links.contains(flow.from.node, flow.to.node) || links.contains(flow.to.node, flow.from.node);
-    }
-
-    private void scheduleAfter(Duration delay, Runnable task) {
-        wire.schedule(wire.now() + delay.toNanos(), task);
     }
 
     /** Returns the network's state for a node. Nodes need no registration: the state is created on first use. */

@@ -75,6 +75,12 @@ final class NetworkWorld {
         events.schedule(time.minus(clock.now()).toNanos(), task);
     }
 
+    /** Partitions the links, and heals the partition after {@code duration}. */
+    void partitionFor(LinkSet links, Duration duration) {
+        var partition = network.partition(links);
+        events.schedule(duration.toNanos(), partition::heal);
+    }
+
     /** Runs all events up to the given time, and advances the clock to it. */
     void runUntil(Duration time) {
         boolean[] reached = {false};

@@ -82,7 +82,7 @@ class ReliableChannelTest {
     void aPartitionAffectsMessagesInFlight() {
         world.sendReliable(N1, N2, "a");
         world.runUntil(Duration.ofNanos(500_000));
-        network.partition(BOTH_WAYS).healAfter(Duration.ofMillis(100));
+        world.partitionFor(BOTH_WAYS, Duration.ofMillis(100));
         world.run();
 
         assertThat(world.calls.get(0).at()).isEqualTo(Duration.ofMillis(203));
@@ -297,20 +297,9 @@ class ReliableChannelTest {
         for (int step = 0; step < 600; step++) {
             var at = Duration.ofMillis(random.nextInt(300_000));
             switch (random.nextInt(20)) {
-                case 0 ->
-                    chaos.at(
-                            at,
-                            () -> chaos.network
-                                    .partition(BOTH_WAYS)
-                                    .healAfter(Duration.ofMillis(random.nextInt(60_000))));
-                case 1 ->
-                    chaos.at(
-                            at,
-                            () -> chaos.network.partition(THERE).healAfter(Duration.ofMillis(random.nextInt(60_000))));
-                case 2 ->
-                    chaos.at(
-                            at,
-                            () -> chaos.network.partition(BACK).healAfter(Duration.ofMillis(random.nextInt(60_000))));
+                case 0 -> chaos.at(at, () -> chaos.partitionFor(BOTH_WAYS, Duration.ofMillis(random.nextInt(60_000))));
+                case 1 -> chaos.at(at, () -> chaos.partitionFor(THERE, Duration.ofMillis(random.nextInt(60_000))));
+                case 2 -> chaos.at(at, () -> chaos.partitionFor(BACK, Duration.ofMillis(random.nextInt(60_000))));
                 case 3 -> chaos.at(at, () -> restart(chaos, random));
                 default -> chaos.at(at, () -> chaos.sendReliable(N1, N2, Integer.toString(sent[0]++)));
             }
