@@ -55,36 +55,6 @@ record HostGreeting(
         members = List.copyOf(members);
     }
 
-    /** Creates the greeting of a host that keeps no {@link RunTimes}. The wire codec calls it for greetings of earlier releases. */
-    HostGreeting(
-            String from,
-            boolean isAnswer,
-            String alias,
-            List<String> members,
-            int reachable,
-            String cluster,
-            String ring,
-            Standing standing,
-            boolean remembersRecipient,
-            Optional<FoundingOffer> offer,
-            int supportedFormat,
-            int agreedFormat) {
-        this(
-                from,
-                isAnswer,
-                alias,
-                members,
-                reachable,
-                cluster,
-                ring,
-                standing,
-                remembersRecipient,
-                offer,
-                supportedFormat,
-                agreedFormat,
-                RunTimes.Report.NONE);
-    }
-
     /**
      * Returns the sender's entry in {@link #members}. Returns empty if the sender is in no cluster, or if the entry is
      * ambiguous because a previous incarnation of the sender is still a member.

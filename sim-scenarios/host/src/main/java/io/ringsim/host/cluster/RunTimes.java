@@ -61,8 +61,6 @@ public final class RunTimes {
             long recipientSaved,
             long withoutRecipient,
             long withHalf) {
-        static final Report NONE = withoutKnownRecipient(/* id= */ "", /* host= */ "", /* saved= */ 0);
-
         private static Report withoutKnownRecipient(String id, String host, long saved) {
             return new Report(id, host, saved, "", 0, 0, 0);
         }

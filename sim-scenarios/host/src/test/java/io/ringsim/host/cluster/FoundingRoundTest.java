@@ -80,8 +80,21 @@ class FoundingRoundTest {
 
         HostGreeting greeting() {
             var standing = founder.hasMembers() ? Standing.MEMBER : Standing.NEW;
+            var noRunTimes = new RunTimes.Report("", "", 0, "", 0, 0, 0);
             return new HostGreeting(
-                    name, false, "", List.of(), 0, "", founder.ring(), standing, false, founder.offer(), 1, 1);
+                    name,
+                    false,
+                    "",
+                    List.of(),
+                    0,
+                    "",
+                    founder.ring(),
+                    standing,
+                    false,
+                    founder.offer(),
+                    1,
+                    1,
+                    noRunTimes);
         }
 
         void receive(HostGreeting greeting, Duration now) throws IOException {

@@ -16,8 +16,21 @@ class HostGreetingTest {
             Optional.empty()));
 
     private static HostGreeting greeting(String from, int supported, int agreed, Optional<FoundingOffer> offer) {
+        var noRunTimes = new RunTimes.Report("", "", 0, "", 0, 0, 0);
         return new HostGreeting(
-                from, false, "", List.of(), 0, "", "", HostGreeting.Standing.NEW, false, offer, supported, agreed);
+                from,
+                false,
+                "",
+                List.of(),
+                0,
+                "",
+                "",
+                HostGreeting.Standing.NEW,
+                false,
+                offer,
+                supported,
+                agreed,
+                noRunTimes);
     }
 
     @Test
