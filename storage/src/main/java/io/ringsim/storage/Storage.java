@@ -21,7 +21,6 @@ import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.engine.TableDirectories;
-import io.ringsim.storage.engine.Tables;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.Io;
 import java.io.IOException;
@@ -200,7 +199,7 @@ public final class Storage {
         var tables =
                 new ArrayList<>(record.metadata().schema().map(Schema::metadata).orElse(configured));
         for (var systemTable : LocalStore.SYSTEM_TABLES) {
-            if (!disk.list(Tables.directoryOf(systemTable.id())).isEmpty()) {
+            if (!disk.list(TableDirectories.pathOf(systemTable.id())).isEmpty()) {
                 tables.add(systemTable);
             }
         }

@@ -22,7 +22,7 @@ import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
-import io.ringsim.storage.engine.Tables;
+import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableOrigin;
 import io.ringsim.storage.sstable.SSTableWriter;
@@ -164,7 +164,7 @@ final class RowDisks implements RandomStreams.Disks {
     private String rot(NodeId node, Randomness random) {
         try {
             var table = random.pick(tables);
-            var directory = Tables.directoryOf(table);
+            var directory = TableDirectories.pathOf(table);
             var files = disk(node).list(directory).stream()
                     .filter(name -> SSTableId.ofData(name).isPresent())
                     .toList();
@@ -183,7 +183,7 @@ final class RowDisks implements RandomStreams.Disks {
 
     /** Returns the path of an SSTable's data file. */
     String firstData(NodeId node, TableId table) throws IOException {
-        var directory = Tables.directoryOf(table);
+        var directory = TableDirectories.pathOf(table);
         return directory
                 + "/"
                 + disk(node).list(directory).stream()
@@ -245,7 +245,7 @@ final class RowDisks implements RandomStreams.Disks {
     /** Returns the files in a node's table directory that belong to no live SSTable. */
     List<String> leftovers(NodeId node, TableId table) {
         try {
-            var names = disk(node).list(Tables.directoryOf(table));
+            var names = disk(node).list(TableDirectories.pathOf(table));
             var left = new ArrayList<>(
                     names.stream().filter(name -> name.endsWith(".tmp")).toList());
             var data = names.stream()

@@ -19,7 +19,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.engine.EngineSettings;
-import io.ringsim.storage.engine.Tables;
+import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Retry;
 import java.io.IOException;
@@ -242,7 +242,7 @@ class RowStreamingTest {
                                     ? "table shop.items was dropped"
                                     : "table shop.items does not exist on this node");
             ring.assertNothingOpen();
-            assertThat(disks.disk(at).list(Tables.directoryOf(ITEMS))).isSubsetOf("manifest");
+            assertThat(disks.disk(at).list(TableDirectories.pathOf(ITEMS))).isSubsetOf("manifest");
             assertThat(disks.leftovers(node(2), ORDERS)).isEmpty();
             if (dropping == 1) {
                 hasNothingOf(node(1), node(2), ITEMS);
@@ -263,8 +263,9 @@ class RowStreamingTest {
             assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
             assertThat(finished(events).sessions().get(0).failure()).isEmpty();
             ring.assertNothingOpen();
-            assertThat(disks.disk(node(2)).list(Tables.directoryOf(truncated))).containsExactly("manifest");
-            assertThat(disks.disk(node(2)).list(Tables.directoryOf(ITEMS))).isSubsetOf("manifest");
+            assertThat(disks.disk(node(2)).list(TableDirectories.pathOf(truncated)))
+                    .containsExactly("manifest");
+            assertThat(disks.disk(node(2)).list(TableDirectories.pathOf(ITEMS))).isSubsetOf("manifest");
         }
     }
 

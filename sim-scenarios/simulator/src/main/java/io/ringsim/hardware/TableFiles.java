@@ -3,7 +3,7 @@ package io.ringsim.hardware;
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.SimulatedDisk;
-import io.ringsim.storage.engine.Tables;
+import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.sstable.SSTableId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class TableFiles {
     private static List<String> listDataFiles(SimulatedDisk disk, Collection<TableId> tables) throws IOException {
         var paths = new ArrayList<String>();
         for (var table : tables) {
-            var directory = Tables.directoryOf(table);
+            var directory = TableDirectories.pathOf(table);
             for (var name : disk.list(directory)) {
                 if (SSTableId.ofData(name).isPresent()) {
                     paths.add(directory + "/" + name);

@@ -13,7 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.Coverage;
-import io.ringsim.storage.engine.Tables;
+import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.streaming.StreamingSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +53,7 @@ class RowsRingTest {
 
     private static List<String> tableFiles(RowsNodeDisk disk) {
         try {
-            return disk.files().list(Tables.directoryOf(new TableId("ks", "t")));
+            return disk.files().list(TableDirectories.pathOf(new TableId("ks", "t")));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -28,7 +28,8 @@ public final class TableDirectories {
 
     private TableDirectories() {}
 
-    static String pathOf(TableId table) {
+    /** Returns the directory of a table, relative to the root of the disk. */
+    public static String pathOf(TableId table) {
         return ROOT + "/" + table.keyspace() + "/" + table.uniqueName();
     }
 

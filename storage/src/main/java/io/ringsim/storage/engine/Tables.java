@@ -53,14 +53,9 @@ public final class Tables {
     static Tables open(TableContext context, List<TableMetadata> schema) throws IOException {
         var tables = new Tables(context);
         for (var table : schema) {
-            tables.stores.put(table.id(), TableStore.open(context, table, directoryOf(table.id())));
+            tables.stores.put(table.id(), TableStore.open(context, table, TableDirectories.pathOf(table.id())));
         }
         return tables;
-    }
-
-    /** Returns the directory of a table, relative to the root of the disk. */
-    public static String directoryOf(TableId table) {
-        return TableDirectories.pathOf(table);
     }
 
     /** Returns an unmodifiable view of all tables, sorted by keyspace and name. */
@@ -129,7 +124,8 @@ public final class Tables {
      */
     void updateInventory(Inventory inventory) throws IOException {
         var versions = new TreeMap<String, Long>();
-        stores.forEach((id, store) -> store.version().ifPresent(version -> versions.put(directoryOf(id), version)));
+        stores.forEach((id, store) ->
+                store.version().ifPresent(version -> versions.put(TableDirectories.pathOf(id), version)));
         inventory.replace(TableDirectories.ROOT, versions);
     }
 
@@ -215,7 +211,7 @@ public final class Tables {
                 existing.alter(table.options());
                 existing.defineIndexes(table.indexed());
             } else {
-                var store = TableStore.create(context, table, directoryOf(table.id()));
+                var store = TableStore.create(context, table, TableDirectories.pathOf(table.id()));
                 onCreated.accept(store);
                 stores.put(table.id(), store);
             }
