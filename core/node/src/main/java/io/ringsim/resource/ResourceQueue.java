@@ -3,7 +3,6 @@ package io.ringsim.resource;
 import io.ringsim.runtime.Randomness;
 import java.util.Arrays;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -63,6 +62,34 @@ public final class ResourceQueue {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
+    /**
+     * The background load, and the totals that follow from it.
+     *
+     * @param requestsPerNano the arrival rate of the requests, excluding the shared arrivals
+     * @param residualNanos the mean remaining service time of all requests, per server
+     */
+    private record Background(
+            List<Arrivals> requests,
+            SharedArrivals shared,
+            double requestsPerNano,
+            double requestUtilization,
+            double residualNanos,
+            double bulkUtilization) {
+        static final Background NONE = of(List.of(), SharedArrivals.NONE, /* bulk= */ 0, /* serverCount= */ 1);
+
+        static Background of(List<Arrivals> requests, SharedArrivals shared, double bulk, int serverCount) {
+            double rate = 0;
+            double utilization = shared.own().perSecond() * shared.own().meanNanos() / NANOS_PER_SECOND / serverCount;
+            double residual = shared.own().residualNanos() / serverCount;
+            for (var arrivals : requests) {
+                rate += arrivals.perSecond() / NANOS_PER_SECOND;
+                utilization += arrivals.perSecond() * arrivals.meanNanos() / NANOS_PER_SECOND / serverCount;
+                residual += arrivals.residualNanos() / serverCount;
+            }
+            return new Background(requests, shared, rate, utilization, residual, bulk / serverCount);
+        }
+    }
+
     private final Randomness random;
     private final long sliceCost;
     private final double smoothingNanos;
@@ -74,37 +101,12 @@ public final class ResourceQueue {
 
     private int oldestSlice;
 
-    /** The completion times of explicit bulk work. */
-    private final PriorityQueue<Long> bulkEnds = new PriorityQueue<>();
-
     private final Capacity capacity = new Capacity(this::bulkShare);
+    private final BulkQueue explicitBulk;
+    private Background background = Background.NONE;
 
     /** The time up to which the background arrivals have been queued at the servers. */
     private long drawnUntil;
-
-    /** The time at which all explicit bulk work would complete if it were served in FIFO order. */
-    private long bulkFreeAt;
-
-    /** The time until which explicit bulk work uses the resource. */
-    private long bulkUntil;
-
-    /** The value of {@link Capacity#pacedNanos} when the time of paced transfers was last added to {@link #bulkFreeAt}. */
-    private double queuedPacedNanos;
-
-    private List<Arrivals> background = List.of();
-    private SharedArrivals shared = SharedArrivals.NONE;
-
-    /** The background requests per nanosecond, excluding the shared arrivals. */
-    private double backgroundRate;
-
-    /** The utilization by background requests. */
-    private double backgroundRequestUtilization;
-
-    /** The mean remaining service time of background requests, per server. */
-    private double backgroundResidualNanos;
-
-    /** The utilization by background bulk work. */
-    private double backgroundBulkUtilization;
 
     /** The moving average of the utilization by explicit requests. */
     private double recentRequestUtilization;
@@ -117,9 +119,6 @@ public final class ResourceQueue {
 
     /** The time at which the moving averages of the utilization were last updated. */
     private long averagedAt;
-
-    /** The utilization by explicit bulk work until {@link #bulkUntil}. */
-    private double currentBulkUtilization;
 
     /** The cumulative service time per server that all work except paced transfers has demanded up to {@link #countedAt}. */
     private double demand;
@@ -137,6 +136,7 @@ public final class ResourceQueue {
         this.recentSliceCost = (double) this.sliceCost;
         this.smoothingNanos = (double) Math.max(SMOOTHING_MIN, 2 * SLICES_QUEUED * sliceCost);
         this.servers = new Servers(serverCount);
+        this.explicitBulk = new BulkQueue(servers, capacity);
         this.sliceEnds = new long[SLICES_QUEUED * serverCount];
     }
 
@@ -156,7 +156,7 @@ public final class ResourceQueue {
         drawBackground(now);
         recentRequestUtilization += cost / smoothingNanos / servers.count();
         // During bulk work the resource already counts as fully used, unless the requests alone overload it.
-        if (now >= bulkUntil || isBulkAtMinimumShare()) {
+        if (now >= explicitBulk.busyUntil() || isBulkAtMinimumShare()) {
             demand += (double) (endOf(now, cost) - now) / servers.count();
         }
         return servers.serve(now, cost, waitMax);
@@ -172,29 +172,7 @@ public final class ResourceQueue {
         updateAverages(now);
         recentSliceCost +=
                 (Math.min(sliceCost, operationCost) - recentSliceCost) * Math.min(1, (double) cost / sliceCost);
-        while (!bulkEnds.isEmpty() && bulkEnds.peek() <= now) {
-            bulkEnds.remove();
-        }
-        // In FIFO order, the work follows the earlier bulk work and the time that paced transfers have used since.
-        double share = bulkShare(now);
-        double duration = cost / (share * servers.count());
-        long begin = Math.max(now, servers.stalledUntil());
-        bulkFreeAt += (long) ((capacity.pacedNanos(now) - queuedPacedNanos) / share);
-        queuedPacedNanos = capacity.pacedNanos(now);
-        boolean isIdle = bulkEnds.isEmpty() && capacity.transfers() == 0;
-        bulkFreeAt = endOf(isIdle ? begin : Math.max(begin, bulkFreeAt), (long) duration);
-
-        // Short work shares the resource with long work, instead of waiting for its end.
-        double sharers = (bulkEnds.size() + 1) * capacity.slowdown(now);
-        long endIfShared = endOf(begin, (long) (duration * sharers));
-        long endOnOneServer = endOf(begin, cost);
-        long end = Math.max(Math.min(bulkFreeAt, endIfShared), endOnOneServer);
-
-        bulkEnds.add(end);
-        bulkUntil = Math.min(bulkFreeAt, Math.max(bulkUntil, end));
-        currentBulkUtilization = share / capacity.slowdown(now);
-        capacity.charge(now, (double) (endOnOneServer - begin) / servers.count());
-        return end;
+        return explicitBulk.submit(now, cost, bulkShare(now));
     }
 
     /**
@@ -202,7 +180,7 @@ public final class ResourceQueue {
      * work has ended, also discards its backlog, so that paced transfers no longer make room for that work.
      */
     public Capacity.Use pacedCost(long now, double nanosPerByte) {
-        if (now - bulkUntil > SMOOTHING_MIN) {
+        if (now - explicitBulk.busyUntil() > SMOOTHING_MIN) {
             capacity.clear();
         }
         if (now < servers.stalledUntil()) {
@@ -216,7 +194,7 @@ public final class ResourceQueue {
 
     /** Returns whether other work leaves explicit bulk work no more than its guaranteed share. */
     private boolean isBulkAtMinimumShare() {
-        return currentBulkUtilization <= BULK_SHARE_MIN;
+        return explicitBulk.utilization() <= BULK_SHARE_MIN;
     }
 
     /**
@@ -224,7 +202,7 @@ public final class ResourceQueue {
      * together.
      */
     private double bulkShare(long now) {
-        return Math.max(BULK_SHARE_MIN, spareShare(now) - backgroundBulkUtilization * servers.slowdownAt(now));
+        return Math.max(BULK_SHARE_MIN, spareShare(now) - background.bulkUtilization * servers.slowdownAt(now));
     }
 
     /** Returns the recent utilization by explicit bulk work and paced transfers. */
@@ -245,19 +223,7 @@ public final class ResourceQueue {
     public void setBackground(long now, List<Arrivals> requests, SharedArrivals sharedArrivals, double bulk) {
         updateAverages(now);
         applyMeanBackground(now - memoryNanos(now));
-        background = requests;
-        shared = sharedArrivals;
-        backgroundRate = 0;
-        backgroundRequestUtilization =
-                shared.own().perSecond() * shared.own().meanNanos() / NANOS_PER_SECOND / servers.count();
-        backgroundResidualNanos = shared.own().residualNanos() / servers.count();
-        for (var arrivals : requests) {
-            backgroundResidualNanos += arrivals.residualNanos() / servers.count();
-            backgroundRate += arrivals.perSecond() / NANOS_PER_SECOND;
-            backgroundRequestUtilization +=
-                    arrivals.perSecond() * arrivals.meanNanos() / NANOS_PER_SECOND / servers.count();
-        }
-        backgroundBulkUtilization = bulk / servers.count();
+        background = Background.of(requests, sharedArrivals, bulk, servers.count());
         capacity.requestReallocation(/* delay= */ 0);
     }
 
@@ -266,7 +232,7 @@ public final class ResourceQueue {
         updateAverages(now);
         return Math.max(
                 BULK_SHARE_MIN,
-                1 - (backgroundRequestUtilization + recentRequestUtilization) * servers.slowdownAt(now));
+                1 - (background.requestUtilization + recentRequestUtilization) * servers.slowdownAt(now));
     }
 
     /**
@@ -290,7 +256,7 @@ public final class ResourceQueue {
     /** Returns the distribution of the wait of a request that arrives now. A call changes no completion time. */
     public QueueDelay delay(long now) {
         double bulkUtilization =
-                recentBulkUtilizationAt(now) + capacity.load() + backgroundBulkUtilization * servers.slowdownAt(now);
+                recentBulkUtilizationAt(now) + capacity.load() + background.bulkUtilization * servers.slowdownAt(now);
         return delay(now, bulkUtilization, (double) sliceCost, SLICES_QUEUED);
     }
 
@@ -303,9 +269,9 @@ public final class ResourceQueue {
     public QueueDelay delay(long now, double bulk, double sliceNanos, int slices) {
         double factor = servers.slowdownAt(now);
         double utilization =
-                (backgroundRequestUtilization + decay(recentRequestUtilization, now - averagedAt)) * factor;
-        double residual = backgroundResidualNanos * factor * factor;
-        long firstFreeAt = servers.firstFreeTimeAfterLoad(backgroundRequestUtilization, drawnUntil, now);
+                (background.requestUtilization + decay(recentRequestUtilization, now - averagedAt)) * factor;
+        double residual = background.residualNanos * factor * factor;
+        long firstFreeAt = servers.firstFreeTimeAfterLoad(background.requestUtilization, drawnUntil, now);
         long backlog = Math.min(BACKLOG_MAX, firstFreeAt - now);
         return new QueueDelay(
                 backlog < BACKLOG_MIN ? 0 : backlog,
@@ -333,9 +299,8 @@ public final class ResourceQueue {
         setBackground(now, List.of(), /* bulk= */ 0);
         servers.clear();
         Arrays.fill(sliceEnds, 0);
-        bulkEnds.clear();
+        explicitBulk.clear();
         capacity.clear();
-        bulkUntil = 0;
         recentRequestUtilization = 0;
         recentBulkUtilization = 0;
     }
@@ -353,12 +318,12 @@ public final class ResourceQueue {
         if (now <= countedAt) {
             return;
         }
-        long bulkNanos = Math.max(0, Math.min(now, bulkUntil) - countedAt);
+        long bulkNanos = Math.max(0, Math.min(now, explicitBulk.busyUntil()) - countedAt);
         double backgroundShare =
-                (backgroundRequestUtilization + backgroundBulkUtilization) * servers.slowdownAt(countedAt);
+                (background.requestUtilization + background.bulkUtilization) * servers.slowdownAt(countedAt);
         double remainingShare = Math.max(0, 1 - backgroundShare - capacity.load());
         demand += (now - countedAt) * backgroundShare
-                + bulkNanos * (isBulkAtMinimumShare() ? currentBulkUtilization : remainingShare);
+                + bulkNanos * (isBulkAtMinimumShare() ? explicitBulk.utilization() : remainingShare);
         countedAt = now;
     }
 
@@ -379,9 +344,9 @@ public final class ResourceQueue {
 
     /** Returns the moving average at a later time. It approaches the current utilization until the bulk work ends, and then zero. */
     private double recentBulkUtilizationAt(long now) {
-        long bulkNanos = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
+        long bulkNanos = Math.max(0, Math.min(now, explicitBulk.busyUntil()) - averagedAt);
         return decay(
-                currentBulkUtilization + decay(recentBulkUtilization - currentBulkUtilization, bulkNanos),
+                explicitBulk.utilization() + decay(recentBulkUtilization - explicitBulk.utilization(), bulkNanos),
                 now - averagedAt - bulkNanos);
     }
 
@@ -391,13 +356,13 @@ public final class ResourceQueue {
 
     /** Returns the arrivals of slices per nanosecond that correspond to the utilization by all bulk work. */
     private double sliceRate() {
-        double share = foregroundBulkUtilization() + backgroundBulkUtilization;
+        double share = foregroundBulkUtilization() + background.bulkUtilization;
         return share < NEGLIGIBLE_UTILIZATION ? 0 : share * servers.count() / meanSliceCost();
     }
 
     /** Returns the mean cost of a slice, weighted by utilization. Only explicit bulk work can have short slices. */
     private double meanSliceCost() {
-        double fullSliceShare = backgroundBulkUtilization + capacity.load();
+        double fullSliceShare = background.bulkUtilization + capacity.load();
         return Math.max(
                 1,
                 (recentBulkUtilization * recentSliceCost + fullSliceShare * sliceCost)
@@ -409,13 +374,13 @@ public final class ResourceQueue {
      * after which its state no longer depends on single arrivals.
      */
     private long memoryNanos(long now) {
-        double rate = backgroundRate + shared.own().perSecond() / NANOS_PER_SECOND + sliceRate();
+        double rate = background.requestsPerNano + background.shared.own().perSecond() / NANOS_PER_SECOND + sliceRate();
         if (rate == 0) {
             return 0;
         }
-        double idle = Math.max(IDLE_SHARE_MIN, 1 - backgroundRequestUtilization * servers.slowdownAt(now));
-        double longestService = shared.own().meanNanos();
-        for (var arrivals : background) {
+        double idle = Math.max(IDLE_SHARE_MIN, 1 - background.requestUtilization * servers.slowdownAt(now));
+        double longestService = background.shared.own().meanNanos();
+        for (var arrivals : background.requests) {
             longestService = Math.max(longestService, arrivals.meanNanos());
         }
         // The relaxation time of a queue grows with the inverse square of its idle share.
@@ -429,8 +394,8 @@ public final class ResourceQueue {
         if (until <= drawnUntil) {
             return;
         }
-        if (backgroundRequestUtilization > 0) {
-            servers.addSteadyLoad(backgroundRequestUtilization, drawnUntil, until);
+        if (background.requestUtilization > 0) {
+            servers.addSteadyLoad(background.requestUtilization, drawnUntil, until);
         }
         drawnUntil = until;
     }
@@ -438,8 +403,8 @@ public final class ResourceQueue {
     /** Serves the random background arrivals since the previous request, as far as they still affect the queue. */
     private void drawBackground(long now) {
         applyMeanBackground(now - memoryNanos(now));
-        double rate = backgroundRate + sliceRate();
-        long nextShared = shared.nextArrival(drawnUntil, now);
+        double rate = background.requestsPerNano + sliceRate();
+        long nextShared = background.shared.nextArrival(drawnUntil, now);
         double offset = 0;
         while (rate > 0) {
             long bits = random.nextLong();
@@ -463,8 +428,8 @@ public final class ResourceQueue {
     private long serveShared(long first, long until, long now) {
         long time = first;
         while (time <= until) {
-            servers.serve(time, shared.own().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
-            time = shared.nextArrival(time, now);
+            servers.serve(time, background.shared.own().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+            time = background.shared.nextArrival(time, now);
         }
         return time;
     }
@@ -476,8 +441,8 @@ public final class ResourceQueue {
      */
     private void serveBackgroundArrival(long time, double position) {
         double cumulativeRate = 0;
-        for (int i = 0; i < background.size(); i++) {
-            var arrivals = background.get(i);
+        for (int i = 0; i < background.requests.size(); i++) {
+            var arrivals = background.requests.get(i);
             cumulativeRate += arrivals.perSecond();
             if (position < cumulativeRate) {
                 servers.serve(time, arrivals.serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
