@@ -10,36 +10,22 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.japi.function.Procedure;
-import akka.stream.KillSwitches;
-import akka.stream.Materializer;
-import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
-import akka.util.ByteString;
 import com.datastax.oss.protocol.internal.response.Event;
 import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import io.ringsim.cql.system.CqlClusterInfo;
-import io.ringsim.network.guard.ConnectionSlots;
-import io.ringsim.network.guard.ProcessLimits;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Stages;
 import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -50,12 +36,6 @@ import org.slf4j.LoggerFactory;
  * <p>{@link CqlServerLimits} bounds the number of connections and the requests in flight.
  */
 public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
-    private static final int MAX_QUEUED_EVENTS = 256;
-
-    /** The connections of all servers of an actor system, which share the resources of its process. */
-    private static final Map<Object, AtomicInteger> CONNECTIONS_BY_SYSTEM =
-            Collections.synchronizedMap(new WeakHashMap<>());
-
     public sealed interface Command {}
 
     /**
@@ -100,18 +80,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final ActorRef<Node.Command> node;
     private final InetSocketAddress address;
     private final CqlClusterInfo clusterInfo;
-    private final Interceptor interceptor;
     private final CqlAccessSettings access;
     private final ActorRef<? super BindStatus> statusSubscriber;
-    private final Materializer materializer;
-    private final PreparedCache cache = new PreparedCache();
-    private final CopyOnWriteArrayList<EventSubscription> subscriptions = new CopyOnWriteArrayList<>();
-    private final List<Supplier<Map<String, Object>>> clientDescriptions = new CopyOnWriteArrayList<>();
-    private final InFlightBytes inFlightBytes;
-    private final AtomicInteger processConnectionCount;
-    private final ConnectionSlots slotsBeforeLogin;
-    private final ProcessLimits processLimits;
-    private final RejectionLog rejectionLog = new RejectionLog();
+    private final ClientConnections clients;
     private final List<Event> heldEvents = new ArrayList<>();
     private boolean isHoldingNodeEvents;
 
@@ -136,15 +107,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         this.node = node;
         this.address = address;
         this.clusterInfo = clusterInfo;
-        this.interceptor = interceptor;
         this.access = access;
-        this.processLimits = ProcessLimits.of(context.getSystem());
-        this.slotsBeforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS, processLimits);
-        this.processConnectionCount = CONNECTIONS_BY_SYSTEM.computeIfAbsent(
-                context.getSystem().classicSystem(), system -> new AtomicInteger());
         this.statusSubscriber = statusSubscriber;
-        this.inFlightBytes = new InFlightBytes(access.limits().bytes());
-        this.materializer = Materializer.createMaterializer(context);
+        this.clients = new ClientConnections(context, interceptor, access);
         node.tell(new Node.Watch(context.messageAdapter(Node.State.class, NodeStateChanged::new)));
     }
 
@@ -183,8 +148,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         announcedState = state;
         if (processor == null || previousState == null) {
             // This is the node's first state, which the server needs before it can accept clients.
-            var serverInfo = access.serverInfo(
-                    () -> clientDescriptions.stream().map(Supplier::get).toList());
+            var serverInfo = access.serverInfo(clients::describe);
             processor = new QueryProcessor(getContext().getSystem(), node, clusterInfo, serverInfo, state);
             bind(processor, state);
             return this;
@@ -195,14 +159,10 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             if (isHoldingNodeEvents && !(event instanceof SchemaChangeEvent)) {
                 heldEvents.add(event);
             } else {
-                publish(event);
+                clients.publish(event);
             }
         }
         return this;
-    }
-
-    private void publish(Event event) {
-        subscriptions.forEach(subscription -> subscription.publish(event));
     }
 
     private Behavior<Command> onHold() {
@@ -212,7 +172,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
 
     private Behavior<Command> onSynchronize(Synchronize command) {
         isHoldingNodeEvents = false;
-        heldEvents.forEach(this::publish);
+        heldEvents.forEach(clients::publish);
         heldEvents.clear();
         command.replyTo().tell(Done.getInstance());
         return this;
@@ -227,12 +187,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                 getContext().getSystem().dispatchers().lookup(BlockingIo.DISPATCHER),
                 failedLoginLog(getContext().getSystem(), state));
         var authorizer = new Authorizer(() -> processor.state().schema(), access);
-        Procedure<Tcp.IncomingConnection> serveClient = client -> {
-            var flow = makeEvictable(
-                    client,
-                    onReady -> connectionFlow(client, processor, timestamps, authenticator, authorizer, onReady));
-            client.handleWith(flow, materializer);
-        };
+        var services = new ClientConnections.Services(processor, timestamps, authenticator, authorizer);
+        Procedure<Tcp.IncomingConnection> serveClient = client -> clients.accept(client, services);
         var bound = incomingConnections()
                 .toMat(Sink.foreach(serveClient), Keep.both())
                 // Run on the system materializer so that the stream outlives this actor and can unbind cleanly. An
@@ -263,7 +219,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     }
 
     private Behavior<Command> onBound(Bound bound) {
-        statusSubscriber.tell(new Listening(bound.binding().localAddress(), clientDescriptions::size));
+        statusSubscriber.tell(new Listening(bound.binding().localAddress(), clients::count));
         getContext()
                 .pipeToSelf(
                         bound.listenerTermination(),
@@ -291,84 +247,5 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private Behavior<Command> onPostStop() {
         binding.ifPresent(CqlServer::unbind);
         return this;
-    }
-
-    /**
-     * Makes a connection evictable by newer connections until its client has logged in.
-     *
-     * @param flowFactory creates the connection's flow from the callback that reports the login
-     */
-    private Flow<ByteString, ByteString, ?> makeEvictable(
-            Tcp.IncomingConnection client, Function<Runnable, Flow<ByteString, ByteString, ?>> flowFactory) {
-        var clientAddress = client.remoteAddress().getAddress().getHostAddress();
-        var eviction = KillSwitches.shared("eviction");
-        var slot = slotsBeforeLogin.add(clientAddress, () -> {
-            var reason = "too many connections are waiting to log in";
-            rejectionLog.logDisconnect(clientAddress, reason);
-            eviction.abort(new CqlConnectionStage.ConnectionAborted(reason));
-        });
-        return flowFactory
-                .apply(slot::release)
-                .via(eviction.<ByteString>flow())
-                .watchTermination((any, termination) ->
-                        Stages.direct(termination).whenComplete((result, failure) -> slot.release()));
-    }
-
-    /**
-     * Registers a client connection and creates its flow, which emits the responses merged with the events that the
-     * client registered for. If a connection limit is reached, returns a flow that rejects the client instead.
-     */
-    private Flow<ByteString, ByteString, ?> connectionFlow(
-            Tcp.IncomingConnection client,
-            QueryProcessor processor,
-            TimestampGenerator timestamps,
-            CqlAuthenticator authenticator,
-            Authorizer authorizer,
-            Runnable onReady) {
-        var clientAddress = client.remoteAddress().getAddress();
-        var limits = access.limits();
-        boolean isProcessFull = processConnectionCount.get() >= processLimits.clientConnections();
-        if (isProcessFull || subscriptions.size() >= limits.connections()) {
-            rejectionLog.logDisconnect(
-                    clientAddress.getHostAddress(),
-                    "the connection limit is reached (" + subscriptions.size() + " open connections)"
-                            + (isProcessFull ? "; raise ulimit -n, the heap or the direct memory" : ""));
-            return rejectionFlow();
-        }
-
-        // The stage and the event subscription share the codec, because both write frames to the connection.
-        var events = Source.<ByteString>queue(MAX_QUEUED_EVENTS).preMaterialize(materializer);
-        var codec = new ConnectionCodec(limits.frame());
-        var subscription = new EventSubscription(events.first(), codec);
-        subscriptions.add(subscription);
-        processConnectionCount.incrementAndGet();
-        var requests = new RequestExecutor(processor, cache, timestamps, interceptor, authorizer);
-        var tracer = new Tracer(processor, timestamps, clientAddress);
-        var connection =
-                new CqlConnection(requests, tracer, subscription, codec, authenticator, clientAddress.getHostAddress());
-        Supplier<Map<String, Object>> description = () -> connection.describe(
-                client.remoteAddress().getPort(), access.tls().isPresent());
-        clientDescriptions.add(description);
-
-        Consumer<String> onDisconnect = cause -> rejectionLog.logDisconnect(clientAddress.getHostAddress(), cause);
-        return Flow.of(ByteString.class)
-                .via(new CqlConnectionStage(connection, codec, limits, inFlightBytes, onReady, onDisconnect))
-                .merge(events.second(), /* eagerComplete= */ true)
-                .watchTermination((any, termination) -> Stages.direct(termination)
-                        .whenComplete((result, failure) -> unregister(subscription, description)));
-    }
-
-    /** Creates a flow that answers the client's first bytes with an OVERLOADED error, and closes the connection. */
-    private Flow<ByteString, ByteString, ?> rejectionFlow() {
-        return Flow.of(ByteString.class)
-                .completionTimeout(access.limits().stallTimeout())
-                .take(1)
-                .map(CqlConnection::connectionLimitError);
-    }
-
-    private void unregister(EventSubscription subscription, Supplier<Map<String, Object>> description) {
-        subscriptions.remove(subscription);
-        processConnectionCount.decrementAndGet();
-        clientDescriptions.remove(description);
     }
 }
