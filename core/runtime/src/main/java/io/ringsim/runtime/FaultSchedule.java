@@ -70,13 +70,6 @@ final class FaultSchedule {
     private static final Duration MIN_BRIEF_DURATION = Duration.ofMillis(1);
     private static final Duration MAX_BRIEF_DURATION = Duration.ofSeconds(1);
 
-    // Brief faults are armed up to 10 s apart, or up to a tenth of the elapsed time if that is longer.
-    private static final Duration MAX_BRIEF_INTERVAL = Duration.ofSeconds(10);
-    private static final int BRIEF_INTERVAL_DIVISOR = 10;
-
-    /** The most activities between arming a brief fault and injecting it; typically enough for several calls. */
-    private static final int MAX_COUNTDOWN = 200;
-
     /** The probability that a run prefers brief crashes, and also that a brief fault in such a run is a crash. */
     private static final double BRIEF_CRASH_PROBABILITY = 0.8;
 
@@ -120,7 +113,7 @@ final class FaultSchedule {
     private final List<RandomFault> requestedKinds;
     private final List<RandomFault> enabledKinds; // the random subset of the requested kinds that this run uses
     private final double intensity;
-    private final Randomness briefRandom;
+    private final BriefFaultTrigger briefTrigger;
     private final boolean hasBriefCrashes;
     private final Set<RandomFault> injectableKinds = EnumSet.noneOf(RandomFault.class);
     private final Map<String, Activity> activities = new LinkedHashMap<>();
@@ -131,9 +124,6 @@ final class FaultSchedule {
     private boolean isTicking;
     private boolean hasInjected;
     private int callsInFlight;
-    private long nextArmingNanos;
-    private @Nullable Randomness briefFaultChoices; // null unless a brief fault is armed
-    private int activitiesUntilBriefFault; // counts down only while a call is in flight
     private long unstableUntilNanos; // until this time, a cluster may still be recovering from earlier faults
     private long quietFromNanos = Long.MAX_VALUE; // in the mode WITHIN_CALLS, all faults must end by this time
 
@@ -143,9 +133,10 @@ final class FaultSchedule {
         this.requestedKinds = world.settings.faults();
         this.enabledKinds = requestedKinds.isEmpty() ? requestedKinds : FaultChoices.subset(requestedKinds, random);
         this.intensity = FaultChoices.logUniform(MIN_INTENSITY, MAX_INTENSITY, random);
-        this.briefRandom = random.fork("brief faults");
+        var briefRandom = random.fork("brief faults");
         this.hasBriefCrashes =
                 requestedKinds.contains(RandomFault.CRASH) && briefRandom.withProbability(BRIEF_CRASH_PROBABILITY);
+        this.briefTrigger = new BriefFaultTrigger(briefRandom);
     }
 
     // ---- called by the test
@@ -222,18 +213,11 @@ final class FaultSchedule {
         world.events.scheduleInBackground(nanos, tick);
     }
 
-    /**
-     * Notes that a client has started a call, and arms a brief fault if one is due. An armed fault is injected after a
-     * random number of activities. The arming times do not depend on the calls, so that a fault keeps its identity when
-     * shrinking leaves out an earlier fault. The intervals grow as the run gets longer.
-     */
+    /** Notes that a client has started a call, and arms a brief fault if one is due. */
     void onCallStart() {
         callsInFlight++;
-        while (!requestedKinds.isEmpty() && nextArmingNanos <= world.clock.nanos()) {
-            briefFaultChoices = Randomness.of(briefRandom.nextLong());
-            activitiesUntilBriefFault = 1 + briefFaultChoices.nextInt(MAX_COUNTDOWN);
-            long interval = Math.max(MAX_BRIEF_INTERVAL.toNanos(), nextArmingNanos / BRIEF_INTERVAL_DIVISOR);
-            nextArmingNanos += briefRandom.nextLong(interval);
+        if (!requestedKinds.isEmpty()) {
+            briefTrigger.armIfDue(world.clock.nanos());
         }
     }
 
@@ -262,11 +246,9 @@ final class FaultSchedule {
         var choices = countAndRollFault(type);
         if (choices != null) {
             world.loop.runAfterTurn(() -> injectFault(process, choices));
-        } else if (briefFaultChoices != null && callsInFlight > 0) {
-            activitiesUntilBriefFault--;
-            if (activitiesUntilBriefFault == 0) {
-                var briefChoices = briefFaultChoices;
-                briefFaultChoices = null;
+        } else if (callsInFlight > 0) {
+            var briefChoices = briefTrigger.countActivity();
+            if (briefChoices != null) {
                 world.loop.runAfterTurn(() -> injectBriefFault(process, briefChoices));
             }
         }
