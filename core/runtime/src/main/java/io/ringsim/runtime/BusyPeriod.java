@@ -1,11 +1,7 @@
 package io.ringsim.runtime;
 
-import io.ringsim.runtime.inspect.MessageText;
 import io.ringsim.runtime.library.AkkaNames;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,13 +39,6 @@ final class BusyPeriod {
     private static final long MAX_LIVELOCK_COST = 12_000_000; // phase 4 begins at this cost
     private static final long MAX_NANOS_WITHOUT_TIMER = Duration.ofMinutes(10).toNanos();
     private static final String STREAM_PACKAGE = AkkaNames.PACKAGE + "stream.impl.fusing.";
-    /**
-     * The number of steps that a livelock report analyzes. It exceeds the number of steps that a single actor can take in
-     * a row under {@link SchedulingPolicy#PRIORITIES}, so that the report names all actors of a cycle.
-     */
-    private static final int ATTRIBUTED_STEPS = 3_000;
-
-    private static final int MAX_REPORTED_SPINNERS = 8;
 
     /** How much a step advances the time, and how much it counts towards a livelock. */
     private enum Weight {
@@ -89,18 +78,10 @@ final class BusyPeriod {
         }
     }
 
-    /**
-     * An actor or task that keeps the loop busy.
-     *
-     * @param message the phrase that describes its first message in the report, or an empty string if it has had none
-     * @param steps the number of steps that were attributed to it
-     */
-    private record Spinner(String message, int steps) {}
-
     private final World world;
     private final long startNanos;
     private final long firstStep;
-    private final Map<String, Spinner> spinners = new LinkedHashMap<>();
+    private final Spinners spinners = new Spinners();
     private long workUnits; // advances the time
     private long livelockCost; // counts towards a livelock
     private long workAtLastSample;
@@ -111,9 +92,8 @@ final class BusyPeriod {
     private long ceilingNanos;
 
     private long nextScanStep;
-    private long lastDeadline;
+    private long lastSucceededDeadline;
     private int stride = STRIDE;
-    private int attributedSteps;
     private long progress;
     private volatile boolean isOverdue;
 
@@ -139,14 +119,14 @@ final class BusyPeriod {
      * one deadline, as in {@code fishForMessage}, count once.
      */
     void onProgress(long deadline) {
-        if (deadline == lastDeadline && deadline != Long.MAX_VALUE) {
+        if (deadline == lastSucceededDeadline && deadline != Long.MAX_VALUE) {
             return;
         }
-        lastDeadline = deadline;
+        lastSucceededDeadline = deadline;
         livelockCost = 0;
         nextScanStep = 0;
         progress++;
-        forgetSpinners();
+        endAttribution();
     }
 
     /** Returns the number of the test's waits that have succeeded. Other threads may see a stale value. */
@@ -212,26 +192,17 @@ final class BusyPeriod {
 
     /** Counts a step for its actor or task. After enough steps, reports a livelock that names the busiest ones. */
     private void attributeStep(@Nullable Turn turn) {
-        var envelope = turn == null ? null : turn.nextMessage();
-        var subject = turn == null ? "a timer or event without a delay" : subject(turn);
-        var spinner = spinners.getOrDefault(subject, new Spinner("", 0));
-        var message = envelope == null || !spinner.message.isEmpty()
-                ? spinner.message
-                : " receives " + MessageText.of(envelope.message());
-        spinners.put(subject, new Spinner(message, spinner.steps + 1));
-        attributedSteps++;
-        if (attributedSteps < ATTRIBUTED_STEPS) {
+        spinners.countStep(turn == null ? "a timer or event without a delay" : subject(turn), turn);
+        if (!spinners.hasEnoughSteps()) {
             return;
         }
-        // A period that has only used too much CPU time is no livelock if many actors share the steps: the simulation
-        // is
-        // merely large.
-        if (livelockCost > MAX_LIVELOCK_COST || spinners.size() <= MAX_REPORTED_SPINNERS) {
+        // If a period has only used too much CPU time and many actors share its steps, the simulation is merely large.
+        if (livelockCost > MAX_LIVELOCK_COST || spinners.areFew()) {
             world.isStuck = true;
             world.pendingErrors.throwLater(new LimitReachedException(formatReport()));
             livelockCost = 0;
         }
-        forgetSpinners();
+        endAttribution();
     }
 
     private String subject(Turn turn) {
@@ -240,25 +211,15 @@ final class BusyPeriod {
                 : turn.subject();
     }
 
-    private void forgetSpinners() {
-        attributedSteps = 0;
+    private void endAttribution() {
         isOverdue = false;
         spinners.clear();
     }
 
     private String formatReport() {
-        var busiest = spinners.entrySet().stream()
-                .sorted((first, other) -> Integer.compare(other.getValue().steps, first.getValue().steps))
-                .limit(MAX_REPORTED_SPINNERS)
-                .map(entry ->
-                        "\n  " + entry.getKey() + entry.getValue().message + " (" + entry.getValue().steps + " steps)")
-                .collect(Collectors.joining());
         return "livelock: the simulation has run " + (world.loop.steps() - firstStep) + " steps since "
-                + DurationText.of(Duration.ofNanos(startNanos)) + " of virtual time without becoming idle. In the last "
-                + ATTRIBUTED_STEPS + " steps:" + busiest
-                + (spinners.size() > MAX_REPORTED_SPINNERS
-                        ? "\n  and " + (spinners.size() - MAX_REPORTED_SPINNERS) + " more"
-                        : "")
+                + DurationText.of(Duration.ofNanos(startNanos)) + " of virtual time without becoming idle. "
+                + spinners.describe()
                 + "\nEnd the loop, or if this much work is intended, pace it with a timer or a throttle.";
     }
 }
