@@ -25,6 +25,29 @@ final class HostConnection {
      */
     private static final long WINDOW_BYTES = 8 << 20;
 
+    /** The reliable messages that are sent and not acknowledged. */
+    private final class SendWindow {
+        private final Queue<Long> sizes = new ArrayDeque<>(); // oldest first
+        private long bytes;
+        private long sentCount; // includes the acknowledged messages
+
+        boolean hasRoom() {
+            return sizes.size() < settings.window() && bytes < WINDOW_BYTES;
+        }
+
+        void add(long size) {
+            sentCount++;
+            sizes.add(size);
+            bytes += size;
+        }
+
+        void acknowledgeUpTo(long acknowledgedCount) {
+            while (!sizes.isEmpty() && sentCount - sizes.size() < acknowledgedCount) {
+                bytes -= sizes.remove();
+            }
+        }
+    }
+
     final Address host;
 
     /** The id that the remote host uses for this connection in the frames that it sends. */
@@ -40,17 +63,18 @@ final class HostConnection {
 
     private final Queue<Frame> waitingFrames = new ArrayDeque<>();
     private long waitingBytes;
+
+    /** Whether a message was dropped since {@link #waitingFrames} was last empty. */
+    private boolean isOverloaded;
+
     /** The messaging service of the remote host, or null until the handshake has completed. */
     private @Nullable ActorRef<Frame> remoteService;
 
     /** The id that this host puts in the frames that it sends. The remote host assigned it in the handshake. */
     private long remoteNumber;
 
-    private long sentCount;
-    /** The sizes of the reliable messages that are sent and not acknowledged, oldest first. */
-    private final Queue<Long> unacknowledgedSizes = new ArrayDeque<>();
+    private final SendWindow window = new SendWindow();
 
-    private long unacknowledgedBytes;
     /** The size of the reliable messages received since the last heartbeat was sent. */
     private long unreportedBytes;
 
@@ -60,7 +84,6 @@ final class HostConnection {
     private long reportedCount;
 
     private int missedHeartbeats;
-    private boolean isOverloaded;
 
     HostConnection(Address host, long number, HostNetworkSettings settings, MessageFragmenter fragmenter, Clock clock) {
         this.clock = clock;
@@ -141,15 +164,9 @@ final class HostConnection {
         if (clockSkewSamples.size() > CLOCK_SAMPLES) {
             clockSkewSamples.remove();
         }
-        while (!unacknowledgedSizes.isEmpty() && acknowledgedCount() < heartbeat.received()) {
-            unacknowledgedBytes -= unacknowledgedSizes.remove();
-        }
+        window.acknowledgeUpTo(heartbeat.received());
         sendWaitingFrames();
         return heartbeat.sent() == receivedCount;
-    }
-
-    private long acknowledgedCount() {
-        return sentCount - unacknowledgedSizes.size();
     }
 
     /** Describes the remote host. Network delay can only lower a skew sample, so the largest is the most accurate. */
@@ -163,7 +180,10 @@ final class HostConnection {
             reportedCount = receivedCount;
             unreportedBytes = 0;
             remoteService.tell(new Frame.Heartbeat(
-                    remoteNumber, sentCount, receivedCount, clock.instant().toEpochMilli()));
+                    remoteNumber,
+                    window.sentCount,
+                    receivedCount,
+                    clock.instant().toEpochMilli()));
         }
     }
 
@@ -195,18 +215,12 @@ final class HostConnection {
     }
 
     private boolean canSend(Frame frame) {
-        return !isReliable(frame) || windowHasRoom();
-    }
-
-    private boolean windowHasRoom() {
-        return unacknowledgedSizes.size() < settings.window() && unacknowledgedBytes < WINDOW_BYTES;
+        return !isReliable(frame) || window.hasRoom();
     }
 
     private void transmit(ActorRef<Frame> to, Frame frame) {
         if (isReliable(frame)) {
-            sentCount++;
-            unacknowledgedSizes.add(sizeOf(frame));
-            unacknowledgedBytes += sizeOf(frame);
+            window.add(sizeOf(frame));
         }
         if (frame instanceof Frame.Envelope envelope) {
             fragmenter.split(envelope.withConnectionId(remoteNumber)).forEach(to::tell);

@@ -36,7 +36,7 @@ final class ConnectionEnd {
     /** Packets known to be unacknowledged. No new packets are sent until all of them have been retransmitted. */
     private final PriorityQueue<Packet> unacknowledged = bySequence();
 
-    private final FlowQueue retransmissions = new FlowQueue();
+    private final FlowQueue retransmissionQueue = new FlowQueue();
     /** Whether lost packets are being retransmitted, one at a time. */
     private boolean isRecovering;
 
@@ -49,8 +49,7 @@ final class ConnectionEnd {
     /** The time at which the TCP user timeout closes the connection, unless a retransmission is acknowledged. */
     private long deadlineNanos;
 
-    /** The pending retransmission timeout, if any. */
-    private EventQueue.@Nullable Event retry;
+    private EventQueue.@Nullable Event retransmissionTimer;
 
     ConnectionEnd(Flow flow) {
         this.flow = flow;
@@ -82,17 +81,17 @@ final class ConnectionEnd {
 
     void send(Packet packet) {
         if (!isOpen()) {
-            // Joins a connection that the peer has just opened, or else opens one with a number that neither end has
-            // used.
-            int peerConnection = peer().connection;
-            open(
-                    peerConnection > highestConnection
-                            ? peerConnection
-                            : Math.max(highestConnection, peer().highestConnection) + 1);
+            open(nextConnection());
         }
         packet.connection = connection;
         packet.sequence = nextSequence++;
         flow.from.egress.offer(flow.egress, packet);
+    }
+
+    /** Returns the number of a connection that the peer has just opened, or else a number that neither end has used. */
+    private int nextConnection() {
+        boolean hasPeerOpened = peer().connection > highestConnection;
+        return hasPeerOpened ? peer().connection : Math.max(highestConnection, peer().highestConnection) + 1;
     }
 
     /** Accepts a packet from the peer, or replies with a reset if the packet belongs to an old connection. */
@@ -151,7 +150,7 @@ final class ConnectionEnd {
         if (wire.isCut(flow.to, flow.from)) {
             onLoss(packet);
         } else if (packet == retransmission) {
-            retransmitNext();
+            onRetransmissionAcknowledged();
         }
     }
 
@@ -164,23 +163,23 @@ final class ConnectionEnd {
         if (packet == retransmission) {
             retransmission = null;
             backoffExponent++;
-            scheduleRetry(packet);
+            startRetransmissionTimer(packet);
         } else if (!isRecovering) {
             isRecovering = true;
             backoffExponent = 0;
             deadlineNanos = packet.sentAt + wire.userTimeoutNanos(flow.channel);
             flow.from.egress.block(flow.egress);
-            scheduleRetry(packet);
+            startRetransmissionTimer(packet);
         }
     }
 
-    private void scheduleRetry(Packet packet) {
+    private void startRetransmissionTimer(Packet packet) {
         long retryAt = packet.sentAt + wire.retransmissionTimeout(flow, backoffExponent);
-        retry = wire.schedule(Math.min(retryAt, deadlineNanos), this::retry);
+        retransmissionTimer = wire.schedule(Math.min(retryAt, deadlineNanos), this::onRetransmissionTimeout);
     }
 
-    private void retry() {
-        retry = null;
+    private void onRetransmissionTimeout() {
+        retransmissionTimer = null;
         if (wire.now() >= deadlineNanos) {
             closeAndNotify(flow.to + " acknowledged nothing for "
                     + DurationText.of(Duration.ofNanos(wire.userTimeoutNanos(flow.channel))));
@@ -189,7 +188,7 @@ final class ConnectionEnd {
         }
     }
 
-    private void retransmitNext() {
+    private void onRetransmissionAcknowledged() {
         backoffExponent = 0;
         retransmission = null;
         if (unacknowledged.isEmpty()) {
@@ -204,14 +203,14 @@ final class ConnectionEnd {
     private void retransmit(@Nullable Packet packet) {
         if (packet != null) {
             retransmission = packet;
-            flow.from.egress.offer(retransmissions, packet);
+            flow.from.egress.offer(retransmissionQueue, packet);
         }
     }
 
     private void sendReset(int connectionNumber) {
         wire.schedule(wire.drawArrivalOfReset(flow), () -> {
             if (wire.isCut(flow.from, flow.to)) {
-                scheduleKeepAliveTimeout(peer(), connectionNumber);
+                peer().scheduleKeepAliveTimeout(connectionNumber);
             } else {
                 peer().onReset(connectionNumber);
             }
@@ -258,16 +257,16 @@ final class ConnectionEnd {
         int lostConnection = connection;
         close();
         if (peer().connection == lostConnection) {
-            scheduleKeepAliveTimeout(peer(), lostConnection);
+            peer().scheduleKeepAliveTimeout(lostConnection);
         }
         wire.notifyConnectionLost(flow, reason);
     }
 
-    /** Schedules the keep-alive timeout that closes a half-open connection. */
-    private void scheduleKeepAliveTimeout(ConnectionEnd halfOpen, int connectionNumber) {
+    /** Schedules the keep-alive timeout that closes this end of a half-open connection. */
+    private void scheduleKeepAliveTimeout(int connectionNumber) {
         wire.schedule(wire.now() + wire.keepAliveNanos(), () -> {
-            if (halfOpen.connection == connectionNumber) {
-                halfOpen.closeAndNotify(halfOpen.flow.to + " did not answer keep-alive");
+            if (connection == connectionNumber) {
+                closeAndNotify(flow.to + " did not answer keep-alive");
             }
         });
     }
@@ -287,10 +286,10 @@ final class ConnectionEnd {
         unacknowledged.clear();
         outOfOrder.clear();
         flow.from.egress.clear(flow.egress);
-        flow.from.egress.clear(retransmissions);
-        if (retry != null) {
-            retry.cancel();
-            retry = null;
+        flow.from.egress.clear(retransmissionQueue);
+        if (retransmissionTimer != null) {
+            retransmissionTimer.cancel();
+            retransmissionTimer = null;
         }
     }
 }
