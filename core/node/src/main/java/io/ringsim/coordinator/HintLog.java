@@ -73,13 +73,17 @@ final class HintLog {
 
     private final ActorContext<Hints.Command> context;
     private final Coordinator.Setup setup;
-    private final Coordinator.RingSnapshot firstRing;
+
+    /** The ring for whose replicas the restored hints have copies. */
+    private final Coordinator.RingSnapshot restoredFor;
+
     private final DiscardLog discards;
     private final BiPredicate<HintSegment, PeerTable.Id> mayDelete;
     private final PeerTable<Mutation> table;
     private final NavigableMap<Long, HintSegment> segments = new TreeMap<>();
     private final SortedMap<Long, HintSegment> loaded = new TreeMap<>();
-    private final SortedMap<NodeId, Totals> totals = new TreeMap<>();
+    private final SortedMap<NodeId, Totals> pendingByReplica = new TreeMap<>();
+    private Totals pending = Totals.NONE;
 
     /** The segments that must be reviewed before one of their hints is delivered or deleted. */
     private final NavigableSet<Long> staleIds = new TreeSet<>();
@@ -106,8 +110,7 @@ final class HintLog {
 
     private long restoredEnd;
     private @Nullable HintSegment openSegment;
-    private Totals pending = Totals.NONE;
-    private long deletedBytes;
+    private long unreclaimedBytes;
     private boolean isListingComplete;
     private boolean isReading;
     private boolean hasTable;
@@ -116,13 +119,13 @@ final class HintLog {
     HintLog(
             ActorContext<Hints.Command> context,
             Coordinator.Setup setup,
-            Coordinator.RingSnapshot ring,
+            Coordinator.RingSnapshot restoredFor,
             DiscardLog discards,
             BiPredicate<HintSegment, PeerTable.Id> mayDelete,
             long firstNumber) {
         this.context = context;
         this.setup = setup;
-        this.firstRing = ring;
+        this.restoredFor = restoredFor;
         this.discards = discards;
         this.mayDelete = mayDelete;
         this.firstNumber = firstNumber;
@@ -131,7 +134,7 @@ final class HintLog {
                 LocalStore.HINTS,
                 Mutation.class,
                 setup.store(),
-                ring.view().ring().partitioner());
+                restoredFor.view().ring().partitioner());
         requestListing(Optional.empty());
     }
 
@@ -182,7 +185,7 @@ final class HintLog {
 
     /** Returns the replicas that have hints, in order. */
     List<NodeId> replicas() {
-        return List.copyOf(totals.keySet());
+        return List.copyOf(pendingByReplica.keySet());
     }
 
     /** Returns whether so many writes are in progress that no segment should be loaded in the background. */
@@ -220,7 +223,7 @@ final class HintLog {
 
     /** Returns whether the replica's hints have reached their limit. */
     boolean isFull(NodeId replica) {
-        return totals.getOrDefault(replica, Totals.NONE).bytes()
+        return pendingByReplica.getOrDefault(replica, Totals.NONE).bytes()
                 >= setup.settings().hints().maxBytes();
     }
 
@@ -236,7 +239,7 @@ final class HintLog {
     private void delete(HintSegment segment, PeerTable.Id hint) {
         var value = segment.remove(hint);
         if (value != null) {
-            deletedBytes += value.size();
+            unreclaimedBytes += value.size();
             updateTotals(hint.peer(), Totals.of(value).negated());
             save(segment, hint);
         }
@@ -257,7 +260,7 @@ final class HintLog {
     }
 
     private void updateTotals(NodeId replica, Totals change) {
-        change.addTo(totals, replica);
+        change.addTo(pendingByReplica, replica);
         pending = pending.plus(change);
     }
 
@@ -288,6 +291,11 @@ final class HintLog {
         Runnable write = value == null
                 ? () -> table.delete(segment.id, hint, writeTimestamp, now, replyTo)
                 : () -> table.put(segment.id, hint, writeTimestamp, value, replyTo);
+        writeOrDefer(write);
+    }
+
+    /** Runs a write if the table exists. Otherwise requests the table, and defers the write until the store replies. */
+    private void writeOrDefer(Runnable write) {
         if (hasTable) {
             write.run();
             return;
@@ -296,6 +304,13 @@ final class HintLog {
             table.create(spawnReplyAddress(TableCreated::new));
         }
         deferredWrites.add(write);
+    }
+
+    /** Runs the deferred writes even if the creation has failed, so that {@link #onSaved} gets a reply for each. */
+    private void onTableCreated(LocalStore.ApplyOutcome outcome) {
+        hasTable |= outcome instanceof LocalStore.Applied;
+        deferredWrites.forEach(Runnable::run);
+        deferredWrites.clear();
     }
 
     /** Returns the first readable segment that may have a hint for the replica with at least the given number. */
@@ -381,8 +396,8 @@ final class HintLog {
     private void forget(HintSegment segment) {
         segments.remove(segment.id);
         staleIds.remove(segment.id);
-        if (segments.isEmpty() && deletedBytes >= RECLAIM_BYTES) {
-            deletedBytes = 0;
+        if (segments.isEmpty() && unreclaimedBytes >= RECLAIM_BYTES) {
+            unreclaimedBytes = 0;
             setup.store().tell(new Maintenance.Reclaim(LocalStore.HINTS.id()));
         }
     }
@@ -402,9 +417,7 @@ final class HintLog {
         } else if (reply instanceof Loaded read) {
             onLoaded(requireNonNull(segments.get(read.segment())), read.outcome());
         } else if (reply instanceof TableCreated created) {
-            hasTable |= created.outcome() instanceof LocalStore.Applied;
-            deferredWrites.forEach(Runnable::run);
-            deferredWrites.clear();
+            onTableCreated(created.outcome());
         } else if (reply instanceof Listed listed) {
             if (listed.outcome() instanceof LocalStore.Page page) {
                 onListed(page.page());
@@ -424,7 +437,7 @@ final class HintLog {
         hasTable |= !page.partitions().isEmpty();
         for (var partition : page.partitions()) {
             long id = partition.key().bytes().longAt(0);
-            if (segments.putIfAbsent(id, new HintSegment(id, firstRing)) == null) {
+            if (segments.putIfAbsent(id, new HintSegment(id, restoredFor)) == null) {
                 staleIds.add(id);
                 uncountedIds.add(id);
                 if (id >= firstNumber) {
