@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's durable part of the metadata log. Immutable.
+ * A node's durable part of the metadata log.
+ * The lists are not copied, and must not be modified.
  *
  * <p>The last three components concern <em>old copies</em>: data that the node still has in a range from an earlier time
  * as a replica. An old copy may contain rows that were deleted since, so the node sets it aside when it regains the range.

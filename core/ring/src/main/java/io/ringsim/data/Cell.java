@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timestamped column value or cell tombstone. Immutable.
+ * A timestamped column value or cell tombstone. Immutable, provided that the path is: the list is not copied.
  *
  * <p>A non-frozen collection has one cell per element. A tombstone for the whole column deletes the elements that were
  * written at or before its timestamp.

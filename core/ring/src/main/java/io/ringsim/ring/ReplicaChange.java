@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A range whose replicas differ between two rings. Immutable.
+ * A range whose replicas differ between two rings.
+ * The lists are not copied, and must not be modified.
  *
  * @param range a range that contains no token of either ring, other than its end
  */

@@ -9,7 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The progress of an operation, as computed from its steps and stream events. Immutable.
+ * The progress of an operation, as computed from its steps and stream events.
+ * The map is not copied, and must not be modified.
  *
  * @param reported the progress that the caller sees, which is updated only when the step or the percentage changes
  * @param plans the state of each stream plan, by name

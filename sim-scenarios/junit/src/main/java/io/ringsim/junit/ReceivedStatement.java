@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A statement that a client sent to a {@link TestRing}. Each statement of a driver's batch, each page and each retry is a separate
- * instance. Immutable.
+ * instance. The lists are not copied, and must not be modified.
  *
  * @param node the name of the coordinator, such as {@code n1}
  * @param cql the text of the statement, with its bind markers; passwords of role statements are masked

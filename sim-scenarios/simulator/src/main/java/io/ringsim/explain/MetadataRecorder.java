@@ -32,7 +32,12 @@ public final class MetadataRecorder implements RunListener {
      * @param events the entries between the faults and operations, and the first failure, in time order. After a failed
      *     assertion, also the last time at which each of its nodes reached each probe.
      */
-    public record Log(String schema, String scenario, long seed, List<Entry> entries, List<KeyHistory.Entry> events) {}
+    public record Log(String schema, String scenario, long seed, List<Entry> entries, List<KeyHistory.Entry> events) {
+        public Log {
+            entries = List.copyOf(entries);
+            events = List.copyOf(events);
+        }
+    }
 
     /**
      * One entry. Immutable.
@@ -150,8 +155,7 @@ public final class MetadataRecorder implements RunListener {
         failure(replay).ifPresent(events::add);
         events.sort(Comparator.comparing(event -> event.at));
 
-        return new Log(
-                SCHEMA, replay.scenario(), replay.seed(), List.copyOf(entries), Excerpt.toFocusedEntries(events));
+        return new Log(SCHEMA, replay.scenario(), replay.seed(), entries, Excerpt.toFocusedEntries(events));
     }
 
     /** Returns the failure of the run, or else its first expected violation. */

@@ -22,8 +22,8 @@ import org.immutables.value.Value;
  * The settings and defaults of the two Java builders: a ring with the keyspace {@code ks} and its table {@code t}. Immutable.
  *
  * @param datacenters the number of nodes of each datacenter, in order of declaration
- * @param replicas the replication factor; by default 3, or the number of nodes of a smaller datacenter
- * @param table the keys of the table, in flow style
+ * @param replicationFactor by default 3, or the number of nodes of a smaller datacenter
+ * @param tableYaml the keys of the table, in flow style
  * @param settings the keys that are set afterwards, each as {@code KEY=VALUE}; a later one replaces an earlier one
  */
 @Value.Builder
@@ -31,19 +31,21 @@ import org.immutables.value.Value;
 public record RingTemplate(
         Map<String, Integer> datacenters,
         int racks,
-        OptionalInt tokens,
-        OptionalInt replicas,
-        String table,
+        OptionalInt numTokens,
+        OptionalInt replicationFactor,
+        String tableYaml,
         List<Source> settings)
         implements WithRingTemplate {
     public static final String FIRST_DATACENTER = "dc1";
 
-    private static final int DEFAULT_REPLICAS = 3;
+    private static final int DEFAULT_REPLICATION_FACTOR = 3;
 
     public RingTemplate {
         if (racks < 1) {
             throw new IllegalArgumentException("the number of racks must be at least 1, but is " + racks);
         }
+        datacenters = Collections.unmodifiableMap(new LinkedHashMap<>(datacenters));
+        settings = List.copyOf(settings);
     }
 
     public static RingTemplate ofNodes(int count) {
@@ -71,11 +73,11 @@ public record RingTemplate(
     }
 
     public RingTemplate withDataPerNode(String size) {
-        return withTable(new InlineYaml().text("data_per_node", size).toString());
+        return withTableYaml(new InlineYaml().text("data_per_node", size).toString());
     }
 
     public RingTemplate withRows(int count, int bytesEach) {
-        return withTable("{ rows: " + count + ", row: " + bytesEach + "B }");
+        return withTableYaml("{ rows: " + count + ", row: " + bytesEach + "B }");
     }
 
     /** Sets a dotted key to a value in flow style. */
@@ -103,7 +105,7 @@ public record RingTemplate(
         root.put("ringsim", "1");
         var ring = root.section("ring").section("datacenters");
         var keyspace = root.section("keyspaces").section("ks");
-        keyspace.section("tables").put("t", table);
+        keyspace.section("tables").put("t", tableYaml);
         var replication = keyspace.section("replication");
         boolean isSimple = datacenters.size() == 1 && racks == 1;
         replication.put("class", isSimple ? "SimpleStrategy" : "NetworkTopologyStrategy");
@@ -111,10 +113,10 @@ public record RingTemplate(
             var datacenter = ring.section(name);
             datacenter.put("nodes", nodes.toString());
             datacenter.list("racks", IntStream.rangeClosed(1, racks).boxed().toList(), number -> "r" + number);
-            tokens.ifPresent(count -> datacenter.put("num_tokens", Integer.toString(count)));
+            numTokens.ifPresent(count -> datacenter.put("num_tokens", Integer.toString(count)));
             replication.put(
                     isSimple ? "replication_factor" : name,
-                    Integer.toString(replicas.orElse(Math.min(DEFAULT_REPLICAS, nodes))));
+                    Integer.toString(replicationFactor.orElse(Math.min(DEFAULT_REPLICATION_FACTOR, nodes))));
         });
         return root.toTree();
     }

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Some of the data of a node at one instant. Immutable.
+ * Some of the data of a node at one instant.
+ * The collections are not copied, and must not be modified.
  *
  * @param partitions the node's copies of the requested partitions; a value is empty if its table is unreadable
  * @param hints the rows of the hints table; none if that table is unreadable

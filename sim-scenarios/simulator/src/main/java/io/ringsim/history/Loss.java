@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 
 /**
  * What the end of a process, or the loss of a disk, has destroyed on one node. The simulator reads the node's data
- * immediately before and after the event. Each check decides whether a loss explains missing data. Immutable.
+ * immediately before and after the event. Each check decides whether a loss explains missing data.
+ * The collections are not copied, and must not be modified.
  *
  * @param blockedSince the start of the disk faults and pauses that may have held up the node's work until the event; the
  *     time of the event if there were none

@@ -13,7 +13,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * A row of the {@link MetricTable}, applied to a part of a run. Immutable.
+ * A row of the {@link MetricTable}, applied to a part of a run.
+ * The map is not copied, and must not be modified.
  *
  * @param metric the metric, whose name and description include the subject and the group
  * @param subject the operation, step, keyspace or node that the row is about; empty if it needs none

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * empty cell in every format.
  *
  * <p>A table is immutable, and is built by chaining calls that each return a new table. {@link #csv(String)} and
- * {@link #html} refer to the column that was added last.
+ * {@link #html} refer to the column that was added last, so they follow it directly:
+ * {@code table.bytes("Sent", Row::sent).csv("sent_bytes")}.
  */
 public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>> fields) {
     /**
@@ -36,9 +37,15 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
     /** A column of CSV. */
     public record Field<R>(String name, Function<R, ?> value) {}
 
+    public DataTable {
+        rows = List.copyOf(rows);
+        columns = List.copyOf(columns);
+        fields = List.copyOf(fields);
+    }
+
     /** Returns a table without columns. */
     public static <R> DataTable<R> of(List<R> rows) {
-        return new DataTable<>(List.copyOf(rows), List.of(), List.of());
+        return new DataTable<>(rows, List.of(), List.of());
     }
 
     /** Adds a left-aligned column. */
@@ -81,7 +88,7 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
 
     /** Adds a CSV field that has the unformatted values of the column that was added last. */
     public DataTable<R> csv(String name) {
-        return csv(name, columns.get(columns.size() - 1).value());
+        return csv(name, lastColumn().value());
     }
 
     /** Adds a CSV field that has no corresponding column in text and HTML. */
@@ -91,7 +98,7 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
 
     /** Replaces the HTML cells of the last column. The function receives the row and the formatted value. */
     public DataTable<R> html(BiFunction<R, String, Element> cell) {
-        var last = columns.get(columns.size() - 1);
+        var last = lastColumn();
         return new DataTable<>(rows, columns.subList(0, columns.size() - 1), fields)
                 .addColumn(new Column<>(last.heading(), last.isNumber(), last.value(), last.text(), Optional.of(cell)));
     }
@@ -101,6 +108,10 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
         var remainingColumns =
                 columns.stream().filter(column -> !List.of(headings).contains(column.heading()));
         return new DataTable<>(rows, remainingColumns.toList(), fields);
+    }
+
+    private Column<R> lastColumn() {
+        return columns.get(columns.size() - 1);
     }
 
     private DataTable<R> addColumn(Column<R> column) {

@@ -30,7 +30,7 @@ public sealed interface Markup {
         }
     }
 
-    /** An immutable element. Every modification returns a new element. */
+    /** An element. Its methods return new elements that share its collections, so callers must not modify those. */
     record Element(String name, Map<String, String> attributes, List<Markup> children) implements Markup {
         public Element with(String attribute, Object value) {
             var extended = new LinkedHashMap<>(attributes);

@@ -40,12 +40,12 @@ public final class StandaloneBuilder implements RingBuilder {
 
     @Override
     public RingBuilder replicationFactor(int factor) {
-        return setTemplate(template.withReplicas(OptionalInt.of(factor)));
+        return setTemplate(template.withReplicationFactor(OptionalInt.of(factor)));
     }
 
     @Override
     public RingBuilder numTokens(int perNode) {
-        return setTemplate(template.withTokens(OptionalInt.of(perNode)));
+        return setTemplate(template.withNumTokens(OptionalInt.of(perNode)));
     }
 
     @Override

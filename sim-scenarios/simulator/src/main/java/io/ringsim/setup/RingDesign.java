@@ -93,9 +93,10 @@ public record RingDesign(
                     /* needsCleanup= */ false);
         }
 
-        /** Creates a table with an immutable copy of the sizes. */
+        /** Creates a table with immutable copies of the maps. */
         public Table {
             bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
+            files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
         }
 
         InitialFiles filesOf(NodeId member) {

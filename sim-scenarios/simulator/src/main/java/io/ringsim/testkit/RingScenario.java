@@ -76,7 +76,7 @@ public final class RingScenario implements Extension {
 
     /** Sets the number of vnodes, {@code num_tokens}. The default is the profile's. */
     public RingScenario numTokens(int perNode) {
-        return new RingScenario(template.withTokens(OptionalInt.of(perNode)), seedCount);
+        return new RingScenario(template.withNumTokens(OptionalInt.of(perNode)), seedCount);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class RingScenario implements Extension {
      * @param factor the number of replicas in each datacenter
      */
     public RingScenario replicationFactor(int factor) {
-        return new RingScenario(template.withReplicas(OptionalInt.of(factor)), seedCount);
+        return new RingScenario(template.withReplicationFactor(OptionalInt.of(factor)), seedCount);
     }
 
     /**

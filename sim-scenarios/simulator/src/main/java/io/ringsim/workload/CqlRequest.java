@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A CQL statement, or one page of a query, with the properties that determine which replicas it needs. Immutable.
+ * A CQL statement, or one page of a query, with the properties that determine which replicas it needs.
+ * The list is not copied, and must not be modified.
  *
  * @param keys the partitions of the statement; empty for a scan or a schema change
  */

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * The coordinators that a request has left to try, and the rules of the Java driver 4.x for their order and for
- * retries. Immutable.
+ * retries.
+ * The list is not copied, and must not be modified.
  *
  * @param nodes the current coordinator, followed by those that have not been tried
  * @param retries the number of retries that the retry policy has granted

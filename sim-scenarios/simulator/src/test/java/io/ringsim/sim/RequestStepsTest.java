@@ -31,8 +31,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestStepsTest {
     private static final Location R1 = new Location("dc1", "r1");
     private static final Location R2 = new Location("dc1", "r2");
-    private static final RingTemplate RACKS =
-            RingTemplate.ofNodes(6).withRacks(3).withTokens(OptionalInt.of(4)).withDataPerNode("100MiB");
+    private static final RingTemplate RACKS = RingTemplate.ofNodes(6)
+            .withRacks(3)
+            .withNumTokens(OptionalInt.of(4))
+            .withDataPerNode("100MiB");
 
     private static void assertPasses(RingTemplate template, Consumer<SimulatedRing> test) {
         var result = LockFiles.assertReplays(template, test);

@@ -35,7 +35,7 @@ record SchemaVersions(long current, SortedMap<TableId, Long> lastChangeByTable) 
                     && before.hasSameColumnTypes(id, after);
             tables.put(id, staysValid ? lastChangeByTable.getOrDefault(id, next) : next);
         }
-        return new SchemaVersions(next, tables);
+        return new SchemaVersions(next, Collections.unmodifiableSortedMap(tables));
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * The nodes that must confirm an epoch of the metadata log before a topology change takes its next step, as in CEP-21.
- * Immutable.
+ * The sets are not copied, and must not be modified.
  *
  * @param required the nodes that must confirm
  * @param ifUp the nodes that must confirm unless they are down

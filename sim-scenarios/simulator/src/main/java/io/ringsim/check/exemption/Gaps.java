@@ -12,7 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * The events that may have cost the replicas of one partition some writes, oldest first. Immutable.
+ * The events that may have cost the replicas of one partition some writes, oldest first.
+ * The list is not copied, and must not be modified.
  */
 record Gaps(List<Gap> all) {
     /**
