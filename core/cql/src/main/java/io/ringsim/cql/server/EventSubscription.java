@@ -20,11 +20,13 @@ final class EventSubscription {
     private static final List<String> EVENT_TYPES =
             List.of(EventType.TOPOLOGY_CHANGE, EventType.STATUS_CHANGE, EventType.SCHEMA_CHANGE);
 
+    private record Registration(List<String> eventTypes, int protocolVersion, BooleanSupplier hasAccess) {
+        static final Registration NONE = new Registration(List.of(), /* protocolVersion= */ 0, () -> false);
+    }
+
     private final BoundedSourceQueue<ByteString> out;
     private final ConnectionCodec codec;
-    private volatile List<String> registeredTypes = List.of();
-    private volatile int version;
-    private volatile BooleanSupplier hasAccess = () -> false;
+    private volatile Registration registration = Registration.NONE;
 
     EventSubscription(BoundedSourceQueue<ByteString> out, ConnectionCodec codec) {
         this.out = out;
@@ -38,17 +40,17 @@ final class EventSubscription {
                 throw CqlError.protocol("Invalid value '" + type + "' for Type");
             }
         }
-        version = protocolVersion;
-        hasAccess = access;
-        registeredTypes = Stream.concat(registeredTypes.stream(), eventTypes.stream())
+        var allTypes = Stream.concat(registration.eventTypes().stream(), eventTypes.stream())
                 .map(type -> type.toUpperCase(Locale.ROOT))
                 .distinct()
                 .toList();
+        registration = new Registration(allTypes, protocolVersion, access);
     }
 
     void publish(Event event) {
-        if (registeredTypes.contains(event.type) && hasAccess.getAsBoolean()) {
-            out.offer(codec.encode(version, EVENT_STREAM_ID, CqlResponse.of(event)));
+        var current = registration;
+        if (current.eventTypes().contains(event.type) && current.hasAccess().getAsBoolean()) {
+            out.offer(codec.encode(current.protocolVersion(), EVENT_STREAM_ID, CqlResponse.of(event)));
         }
     }
 }
