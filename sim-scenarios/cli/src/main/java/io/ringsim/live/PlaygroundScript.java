@@ -20,7 +20,7 @@ import java.util.List;
 record PlaygroundScript(Scenario scenario) {
     private static final Duration LONGEST_SESSION = Duration.ofDays(365);
 
-    /** Effectively no limit, with room to add the scenario's own limit without an overflow. */
+    /** Effectively no limit. */
     private static final long UNLIMITED_EVENTS = Long.MAX_VALUE / 2;
 
     /** Generates the random steps once, so that added steps do not change them. */
@@ -43,7 +43,7 @@ record PlaygroundScript(Scenario scenario) {
         }
 
         // The step is parsed as part of the whole scenario, so that the reader validates it against the ring.
-        var document = ScenarioWriter.toTree(scenarioUntil(at, /* events= */ 0).withTimeline(scenario.timeline()));
+        var document = ScenarioWriter.toTree(scenarioWithLimitsFrom(at, /* events= */ 0));
         var steps = new ArrayList<>(
                 YamlPath.of("timeline", YamlPath.ANY).valuesIn(document).toList());
         steps.add(new Yaml.Flow("{ at: " + Units.formatDuration(at) + ", " + stepYaml + " }"));
@@ -61,10 +61,15 @@ record PlaygroundScript(Scenario scenario) {
     Scenario scenarioUntil(Duration time, long events) {
         var steps = new ArrayList<>(scenario.timeline());
         steps.add(new Step(new Step.At(time), new ClientStep.Wait()));
+        return scenarioWithLimitsFrom(time, events).withTimeline(steps);
+    }
+
+    private Scenario scenarioWithLimitsFrom(Duration time, long events) {
         var limits = scenario.limits();
         Duration timeLimit = limits.virtual().plusMinutes(time.toMinutes() + 1);
-        long eventLimit = Math.max(limits.events(), limits.events() + events); // the sum can overflow
-        return scenario.withTimeline(steps).withLimits(limits.withTimeAndEvents(timeLimit, eventLimit));
+        // If the scenario's own limit is so high that the sum overflows, that limit is kept.
+        long eventLimit = Math.max(limits.events(), limits.events() + events);
+        return scenario.withLimits(limits.withTimeAndEvents(timeLimit, eventLimit));
     }
 
     Step lastStep() {

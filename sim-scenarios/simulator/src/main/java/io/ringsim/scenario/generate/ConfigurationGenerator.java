@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 /**
  * Chooses random values for the keys that a scenario lists under {@code drawn:}. Each key has its own fork of the
  * random generator, so fixing the value of one key does not change the random numbers of the others.
+ *
+ * <p>A list of choices repeats a value to raise its weight.
  */
 public final class ConfigurationGenerator {
     public static final String DATACENTERS = "datacenters";
@@ -91,8 +93,7 @@ public final class ConfigurationGenerator {
     private static final List<String> RACK_NAMES = List.of("rack1", "rack2", "rack3");
     private static final List<Integer> TOKEN_COUNTS = List.of(1, 2, 4);
 
-    /** The replication factors. In this list and the following ones, a value is repeated to raise its weight. */
-    private static final List<Integer> FACTORS = List.of(1, 2, 2, 3, 3, 3, 3);
+    private static final List<Integer> REPLICATION_FACTORS = List.of(1, 2, 2, 3, 3, 3, 3);
 
     /** Half a commit log segment must hold the batchlog entry of the largest batch. */
     private static final int MIN_VALUES_PER_SEGMENT = 64;
@@ -136,7 +137,9 @@ public final class ConfigurationGenerator {
                 scenario.profile() == Profile.RINGSIM && random.fork("dense").withProbability(template.dense());
         scenario = isDense ? DenseSeeds.compress(scenario, random.fork("compression")) : scenario;
 
-        for (var key : template.drawn()) {
+        // Later keys depend on earlier ones, as the replication does on the datacenters.
+        var orderedKeys = KEYS.stream().filter(template.drawn()::contains).toList();
+        for (var key : orderedKeys) {
             var keyRandom = random.fork(key);
             scenario = switch (key) {
                 case DATACENTERS -> withSize(scenario, isDense, keyRandom);
@@ -217,20 +220,11 @@ public final class ConfigurationGenerator {
         var first = scenario.ring().datacenters().get(0);
         var name = first.name().equals("dc2") ? "dc1" : "dc2";
         int hostCount = 2 + random.nextInt(2);
-        // The racks and token counts of these nodes are placeholders, which layOut replaces.
-        var nodes = IntStream.rangeClosed(
+        var nodeIds = IntStream.rangeClosed(
                         1, hostCount * scenario.ring().hosting().nodesPerHost())
-                .mapToObj(i -> new RingSpec.Node(
-                        new NodeId("n" + (first.nodes().size() + i)),
-                        new Location(name, first.racks().get(0)),
-                        /* numTokens= */ 1,
-                        /* tokens= */ List.of()))
+                .mapToObj(i -> new NodeId("n" + (first.nodes().size() + i)))
                 .toList();
-        var second = layOut(
-                scenario,
-                new RingSpec.Datacenter(name, first.racks(), /* numTokens= */ 1, nodes),
-                first.racks(),
-                first.numTokens());
+        var second = newDatacenter(scenario, name, nodeIds, first.racks(), first.numTokens());
         return scenario.withRing(scenario.ring().withDatacenters(List.of(first, second)));
     }
 
@@ -256,16 +250,23 @@ public final class ConfigurationGenerator {
                 ring.withDatacenters(ring.datacenters().stream().map(change).toList()));
     }
 
-    /** Returns the datacenter with its hosts assigned to the racks in turn, and without explicit tokens. */
+    /** Returns a datacenter with the name and node ids of the original, and the given racks and number of tokens. */
     private static RingSpec.Datacenter layOut(
             Scenario scenario, RingSpec.Datacenter original, List<String> racks, int numTokens) {
+        var nodeIds = original.nodes().stream().map(RingSpec.Node::node).toList();
+        return newDatacenter(scenario, original.name(), nodeIds, racks, numTokens);
+    }
+
+    /** Returns a datacenter with its hosts assigned to the racks in turn, and without explicit tokens. */
+    private static RingSpec.Datacenter newDatacenter(
+            Scenario scenario, String name, List<NodeId> nodeIds, List<String> racks, int numTokens) {
         int nodesPerHost = scenario.ring().hosting().nodesPerHost();
         var nodes = new ArrayList<RingSpec.Node>();
-        for (var node : original.nodes()) {
-            var location = new Location(original.name(), RingSpec.defaultRack(racks, nodes.size(), nodesPerHost));
-            nodes.add(new RingSpec.Node(node.node(), location, numTokens, List.of()));
+        for (var id : nodeIds) {
+            var location = new Location(name, RingSpec.defaultRack(racks, nodes.size(), nodesPerHost));
+            nodes.add(new RingSpec.Node(id, location, numTokens, List.of()));
         }
-        return new RingSpec.Datacenter(original.name(), racks, numTokens, nodes);
+        return new RingSpec.Datacenter(name, racks, numTokens, nodes);
     }
 
     /**
@@ -307,7 +308,7 @@ public final class ConfigurationGenerator {
     }
 
     private static String pickFactor(int nodeCount, Randomness random) {
-        return Integer.toString(Math.min(nodeCount, random.pick(FACTORS)));
+        return Integer.toString(Math.min(nodeCount, random.pick(REPLICATION_FACTORS)));
     }
 
     private static Scenario withLevels(Scenario scenario, Randomness random) {
@@ -359,6 +360,10 @@ public final class ConfigurationGenerator {
         }
     }
 
+    /**
+     * Returns whether a segment holds {@link #MIN_VALUES_PER_SEGMENT} values of each workload. The value size is
+     * rounded down to a power of two, like the sample segment sizes: 100 bytes count as 64, and so allow 4 KiB.
+     */
     private static boolean batchesFit(Scenario scenario, long segmentBytes) {
         return scenario.workloads().stream()
                 .allMatch(workload ->

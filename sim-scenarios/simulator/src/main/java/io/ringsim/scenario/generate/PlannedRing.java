@@ -83,6 +83,15 @@ final class PlannedRing {
 
     /** Names the nodes of a new process with the next unused numbers that belong to one host, and returns the first node. */
     NodeId addProcess() {
+        List<NodeId> nodes = nameNextHost();
+        while (!Collections.disjoint(nodes, scenario.nodes())) {
+            nodes = nameNextHost();
+        }
+        processes.put(nodes.get(0), nodes);
+        return nodes.get(0);
+    }
+
+    private List<NodeId> nameNextHost() {
         int nodesPerHost = nodesPerHost();
         lastNodeNumber += Math.floorMod(-lastNodeNumber, nodesPerHost); // skips the rest of the last host
         var nodes = new ArrayList<NodeId>();
@@ -90,11 +99,7 @@ final class PlannedRing {
             lastNodeNumber++;
             nodes.add(new NodeId("n" + lastNodeNumber));
         }
-        if (!Collections.disjoint(nodes, scenario.nodes())) {
-            return addProcess();
-        }
-        processes.put(nodes.get(0), nodes);
-        return nodes.get(0);
+        return nodes;
     }
 
     /**
@@ -129,6 +134,7 @@ final class PlannedRing {
         long localMemberCount = countMembersIn(datacenter);
         boolean keepsReplicas = replications.stream()
                 .allMatch(replication -> localMemberCount > replication.replicationFactor(datacenter));
+        // A member that leaves is no longer a voter, so it does not add to the dead ones.
         boolean keepsMajority = deadNodes.isEmpty() || countSurvivorsWithout(node.node()) > deadNodes.size();
         return keepsReplicas && keepsMajority && hasSpareSystemReplica() && hasSeedOtherThan(node);
     }
@@ -154,7 +160,8 @@ final class PlannedRing {
 
     /** Returns whether the live voters still outnumber the dead ones if this node dies too. */
     boolean keepsMajorityAfterDeathOf(NodeId node) {
-        return countSurvivorsWithout(node) > deadNodes.size() + 1;
+        int deadVoterCount = deadNodes.size() + 1; // this node remains a voter when it dies
+        return countSurvivorsWithout(node) > deadVoterCount;
     }
 
     /**
