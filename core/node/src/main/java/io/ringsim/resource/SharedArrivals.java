@@ -14,22 +14,27 @@ public record SharedArrivals(long seed, double perSecond, Arrivals own) {
     /** No requests. */
     public static final SharedArrivals NONE = new SharedArrivals(0, 0, Arrivals.of(0, 0));
 
-    /** Returns the time of this queue's first request in {@code (from, to]}, or {@link Long#MAX_VALUE} if there is none. */
-    long nextArrival(long from, long to) {
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /**
+     * Returns the time of this queue's first request in {@code (fromNanos, toNanos]}, or {@link Long#MAX_VALUE} if
+     * there is none.
+     */
+    long nextArrival(long fromNanos, long toNanos) {
         if (own.perSecond() == 0) {
             return Long.MAX_VALUE;
         }
         // Each slot of one mean gap has its own random sequence, so no earlier arrival has to be computed.
-        double meanGap = 1e9 / perSecond;
-        for (long slot = (long) (from / meanGap); slot * meanGap <= to; slot++) {
+        double meanGapNanos = NANOS_PER_SECOND / perSecond;
+        for (long slot = (long) (fromNanos / meanGapNanos); slot * meanGapNanos <= toNanos; slot++) {
             var random = Randomness.of(seed + slot);
             for (double offsetInSlot = Arrivals.gap(random.nextLong());
                     offsetInSlot < 1;
                     offsetInSlot += Arrivals.gap(random.nextLong())) {
-                long time = (long) ((slot + offsetInSlot) * meanGap);
+                long arrivalNanos = (long) ((slot + offsetInSlot) * meanGapNanos);
                 boolean reachesThisQueue = random.nextDouble() * perSecond < own.perSecond();
-                if (reachesThisQueue && time > from) {
-                    return time <= to ? time : Long.MAX_VALUE;
+                if (reachesThisQueue && arrivalNanos > fromNanos) {
+                    return arrivalNanos <= toNanos ? arrivalNanos : Long.MAX_VALUE;
                 }
             }
         }

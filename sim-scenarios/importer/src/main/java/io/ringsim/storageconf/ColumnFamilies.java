@@ -104,15 +104,15 @@ final class ColumnFamilies {
                 error(attribute, name + " has ColumnSort, which Cassandra 0.6 rejects", "use CompareWith instead");
             } else if (attribute.equals("KeysCachedFraction")) {
                 problems.warning(
-                        element.placeOf(attribute), "KeysCachedFraction is deprecated", "use KeysCached instead");
+                        element.attributeSpan(attribute), "KeysCachedFraction is deprecated", "use KeysCached instead");
             } else if (SAVE_PERIODS.contains(attribute) && attribute(attribute, "0", ColumnFamilies::parsePeriod) > 0) {
                 problems.warning(
-                        element.placeOf(attribute),
+                        element.attributeSpan(attribute),
                         attribute + " has no effect",
                         "caches are not saved, and start empty");
             } else if (!ATTRIBUTES.contains(attribute)) {
                 problems.warning(
-                        element.placeOf(attribute),
+                        element.attributeSpan(attribute),
                         "Cassandra 0.6 has no attribute " + attribute + " and ignores it",
                         Suggestion.remedy(attribute, ATTRIBUTES));
             }
@@ -134,7 +134,7 @@ final class ColumnFamilies {
     }
 
     private void error(String attribute, String description, String remedy) {
-        problems.error(element.placeOf(attribute), description, remedy);
+        problems.error(element.attributeSpan(attribute), description, remedy);
     }
 
     private static int parsePeriod(String text) {

@@ -98,7 +98,7 @@ public final class StorageConf {
         var root = XmlElement.parse(source.checkLimits(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems);
         if (root.isPresent() && !root.get().name().equals("Storage")) {
             problems.error(
-                    root.get().tag(),
+                    root.get().tagSpan(),
                     "<" + root.get().name() + "> is not the root of storage-conf.xml",
                     "the root element must be <Storage>");
         }
@@ -153,7 +153,7 @@ public final class StorageConf {
         var matches = parent.children(name);
         for (int i = 1; i < matches.size(); i++) {
             problems.warning(
-                    matches.get(i).tag(),
+                    matches.get(i).tagSpan(),
                     "<" + name + "> appears twice, and only the first applies",
                     "remove one of them");
         }
@@ -166,7 +166,7 @@ public final class StorageConf {
         var first = parent.children(name).stream().findFirst();
         if (first.filter(element -> !element.text().isEmpty()).isEmpty()) {
             problems.error(
-                    first.orElse(parent).tag(),
+                    first.orElse(parent).tagSpan(),
                     "<" + parent.name() + "> has no <" + name + ">",
                     "add <" + name + ">" + example + "</" + name + ">");
         }
@@ -181,7 +181,7 @@ public final class StorageConf {
                 .toList();
         if (members.isEmpty()) {
             problems.error(
-                    (groups.isEmpty() ? root : groups.get(0)).tag(),
+                    (groups.isEmpty() ? root : groups.get(0)).tagSpan(),
                     "the file has no <" + member + ">",
                     "add <" + group + ">" + example + "</" + group + ">");
         }
@@ -190,7 +190,7 @@ public final class StorageConf {
 
     private Optional<Value> readListMember(XmlElement member, Consumer<String> rule) {
         if (member.text().isEmpty()) {
-            problems.error(member.tag(), "<" + member.name() + "> is empty", "give it a value, or remove it");
+            problems.error(member.tagSpan(), "<" + member.name() + "> is empty", "give it a value, or remove it");
             return Optional.empty();
         }
         return readValue(member, rule);
@@ -199,9 +199,9 @@ public final class StorageConf {
     private Optional<Value> readValue(XmlElement element, Consumer<String> rule) {
         try {
             rule.accept(element.text());
-            return Optional.of(new Value(element.text(), element.content()));
+            return Optional.of(new Value(element.text(), element.contentSpan()));
         } catch (MalformedTextException invalid) {
-            problems.error(element.content(), element.name() + ": " + invalid.description(), invalid.remedy());
+            problems.error(element.contentSpan(), element.name() + ": " + invalid.description(), invalid.remedy());
             return Optional.empty();
         }
     }
@@ -210,7 +210,7 @@ public final class StorageConf {
         for (var child : parent.children()) {
             if (!knownElements.contains(child.name())) {
                 problems.warning(
-                        child.tag(),
+                        child.tagSpan(),
                         "Cassandra 0.6 has no <" + child.name() + "> element in <" + parent.name() + "> and ignores it",
                         knownElements.isEmpty() ? "remove it" : Suggestion.remedy(child.name(), knownElements));
             }
@@ -221,7 +221,7 @@ public final class StorageConf {
         for (var element : readList("Keyspaces", "Keyspace", "<Keyspace Name=\"...\">...</Keyspace>")) {
             warnOfUnknownChildren(element, List.of("ColumnFamily", STRATEGY, FACTOR, SNITCH));
             var name = element.attributes().getOrDefault("Name", "");
-            boolean isValid = validateKeyspaceName(name, element.placeOf("Name"));
+            boolean isValid = validateKeyspaceName(name, element.attributeSpan("Name"));
             var keyspace = new Keyspace(
                     name,
                     readRequiredChild(
@@ -264,7 +264,7 @@ public final class StorageConf {
         require(keyspace, name, example);
         return readChild(keyspace, name)
                 .flatMap(element -> readValue(element, rule))
-                .orElseGet(() -> new Value("", keyspace.content()));
+                .orElseGet(() -> new Value("", keyspace.contentSpan()));
     }
 
     private List<ColumnFamily> readFamilies(String keyspace, XmlElement parent) {
@@ -278,7 +278,7 @@ public final class StorageConf {
             var id = family.get().table().id();
             if (families.stream().anyMatch(other -> other.table().id().equals(id))) {
                 problems.error(
-                        element.placeOf("Name"),
+                        element.attributeSpan("Name"),
                         "column family " + id.table() + " is defined twice",
                         "remove one of them");
             }
@@ -375,7 +375,7 @@ public final class StorageConf {
     /** Returns the position of an element's value, or of the root element if it is absent. */
     public SourceSpan place(StorageConfElement element) {
         var setting = values.get(element);
-        return setting == null ? root.tag() : setting.place();
+        return setting == null ? root.tagSpan() : setting.place();
     }
 
     public List<Value> seeds() {

@@ -10,23 +10,25 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An XML element that knows its position in the file.
  *
  * @param text the element's own text, without surrounding white space
- * @param content the position after the start tag
+ * @param contentSpan the position after the start tag
  */
 record XmlElement(
         String name,
         NavigableMap<String, String> attributes,
         String text,
         List<XmlElement> children,
-        SourceSpan content) {
+        SourceSpan contentSpan) {
     private static final int MAX_DEPTH = 50;
 
     /** Returns the root element, or reports an error and returns empty. DTDs and external entities are rejected. */
@@ -41,12 +43,8 @@ record XmlElement(
             while (xml.hasNext()) {
                 int event = xml.next();
                 if (event == XMLStreamConstants.DTD) {
-                    var location = xml.getLocation();
                     problems.error(
-                            source,
-                            location.getLineNumber(),
-                            location.getColumnNumber(),
-                            1,
+                            spanAt(source, xml.getLocation()),
                             "document type declarations are not supported",
                             "remove <!DOCTYPE ...>");
                     return Optional.empty();
@@ -57,16 +55,19 @@ record XmlElement(
             xml.close();
             return root;
         } catch (XMLStreamException invalid) {
-            var location = invalid.getLocation();
             problems.error(
-                    source,
-                    location == null ? 1 : Math.max(1, location.getLineNumber()),
-                    location == null ? 1 : Math.max(1, location.getColumnNumber()),
-                    1,
+                    spanAt(source, invalid.getLocation()),
                     "invalid XML: " + String.valueOf(invalid.getMessage()).replaceFirst("(?s).*Message: ", ""),
                     "check the element that begins or ends there");
             return Optional.empty();
         }
+    }
+
+    /** Returns the character at a location of the parser, or the start of the file if the location is unknown. */
+    private static SourceSpan spanAt(Source source, @Nullable Location location) {
+        int line = location == null ? 1 : Math.max(1, location.getLineNumber());
+        int column = location == null ? 1 : Math.max(1, location.getColumnNumber());
+        return new SourceSpan(source, line, column, /* length= */ 1);
     }
 
     private static XmlElement read(XMLStreamReader xml, Source source) throws XMLStreamException {
@@ -96,26 +97,28 @@ record XmlElement(
     }
 
     /** Returns the position of the start tag. */
-    SourceSpan tag() {
-        return findInTag(Pattern.compile("^(<" + Pattern.quote(name) + ")")).orElse(content);
+    SourceSpan tagSpan() {
+        return findInTag(Pattern.compile("^(<" + Pattern.quote(name) + ")")).orElse(contentSpan);
     }
 
     /** Returns the position of an attribute, or of the start tag if the attribute is absent. */
-    SourceSpan placeOf(String attribute) {
+    SourceSpan attributeSpan(String attribute) {
         return findInTag(Pattern.compile("\\b(" + Pattern.quote(attribute) + "\\s*=\\s*(\"[^\"]*\"|'[^']*'))"))
-                .orElseGet(this::tag);
+                .orElseGet(this::tagSpan);
     }
 
     /** The parser reports only where a start tag ends, so this method searches its lines backwards. */
     private Optional<SourceSpan> findInTag(Pattern pattern) {
-        for (int line = content.line(); line > 0; line--) {
-            var lineText = content.source().line(line);
-            int end = line == content.line() ? Math.min(lineText.length(), content.column() - 1) : lineText.length();
+        for (int line = contentSpan.line(); line > 0; line--) {
+            var lineText = contentSpan.source().line(line);
+            int end = line == contentSpan.line()
+                    ? Math.min(lineText.length(), contentSpan.column() - 1)
+                    : lineText.length();
             int start = lineText.lastIndexOf('<', end - 1);
             var matcher = pattern.matcher(lineText).region(Math.max(0, start), end);
             if (matcher.find()) {
                 return Optional.of(new SourceSpan(
-                        content.source(),
+                        contentSpan.source(),
                         line,
                         matcher.start(1) + 1,
                         matcher.group(1).length()));

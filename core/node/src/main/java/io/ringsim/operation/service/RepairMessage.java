@@ -20,6 +20,7 @@ public sealed interface RepairMessage extends WireMessage {
     /** The size of the message header: magic, id, timestamp, sender, verb, parameter count and payload length. */
     int HEADER_BYTES = 29;
 
+    /** The size of a token range: two tokens of 8 bytes. */
     int RANGE_BYTES = 16;
 
     /** Returns the request id, which is unique per repair coordinator and repeated by the responses. */
@@ -77,6 +78,7 @@ public sealed interface RepairMessage extends WireMessage {
 
         @Override
         public long wireBytes() {
+            // An estimate: a part's table, depth and first leaf together count as much as its range.
             return HEADER_BYTES
                     + parts.stream()
                             .mapToLong(part -> 2L * RANGE_BYTES + part.hashes().size())
@@ -96,7 +98,7 @@ public sealed interface RepairMessage extends WireMessage {
      */
     record Part(TableId table, TokenRange range, int depth, int first, Bytes hashes) {}
 
-    /** Withdraws a {@link Sync}, and cancels its streams. Cassandra has no verb for that. */
+    /** Withdraws a {@link Sync}, and cancels its streams. Cassandra has no such verb, so it counts as a sync request. */
     record Abort(long id) implements RepairMessage {
         @Override
         public long wireBytes() {
@@ -123,7 +125,7 @@ public sealed interface RepairMessage extends WireMessage {
     }
 
     /** Reports that a validation or sync request has failed. */
-    @WireName("CouldNot")
+    @WireName("CouldNot") // the former name of this record, which is part of the wire format
     record Failure(long id, String reason) implements Response {
         @Override
         public long wireBytes() {

@@ -51,13 +51,13 @@ public final class GossipBench implements Bench {
     }
 
     private static GossipTrial.Plan plan(
-            int nodes, int seeds, int settlingSeconds, int watchedSeconds, int changeCount) {
+            int nodes, int seeds, int warmUpSeconds, int measurementSeconds, int changeCount) {
         return new GossipTrial.Plan(
                 nodes,
                 BenchScale.of(seeds, 1),
                 /* loss= */ 0,
-                Duration.ofSeconds(BenchScale.of(settlingSeconds, 10)),
-                Duration.ofSeconds(BenchScale.of(watchedSeconds, 5)),
+                Duration.ofSeconds(BenchScale.of(warmUpSeconds, 10)),
+                Duration.ofSeconds(BenchScale.of(measurementSeconds, 5)),
                 BenchScale.of(changeCount, 1));
     }
 
@@ -90,7 +90,7 @@ public final class GossipBench implements Bench {
         for (var plan : lossyPlans) {
             var percent = Math.round(100 * plan.loss());
             progress.accept(LOSSY_RING_NODES + " nodes with " + percent + " % message loss: " + describeSeeds(plan));
-            results.addAll(behaviourResults("loss-" + percent, GossipTrial.of(plan, timeLeft::advance)));
+            results.addAll(behaviourResults("loss-" + percent, GossipTrial.run(plan, timeLeft::advance)));
         }
         return results;
     }
@@ -99,8 +99,8 @@ public final class GossipBench implements Bench {
         return plan(
                         LOSSY_RING_NODES,
                         /* seeds= */ 3,
-                        /* settlingSeconds= */ 30,
-                        /* watchedSeconds= */ 300,
+                        /* warmUpSeconds= */ 30,
+                        /* measurementSeconds= */ 300,
                         /* changeCount= */ 5)
                 .withLoss(percent / 100.0);
     }
@@ -110,11 +110,12 @@ public final class GossipBench implements Bench {
     }
 
     private static List<BenchResult> measureSize(Size size, TimeLeft timeLeft) {
-        var trial = GossipTrial.of(size.plan(), timeLeft::advance);
+        var trial = GossipTrial.run(size.plan(), timeLeft::advance);
         var results = new ArrayList<BenchResult>();
         if (size.cpuTarget() != NO_TARGET) {
-            results.add(costResult("full-" + size.name(), "CPU s/simulated s", trial.cpu(), size.cpuTarget()));
-            results.add(costResult("heap-" + size.name(), "MiB", exactly(trial.heap()), size.heapTargetMib()));
+            results.add(costResult(
+                    "full-" + size.name(), "CPU s/simulated s", trial.cpuSecondsPerSecond(), size.cpuTarget()));
+            results.add(costResult("heap-" + size.name(), "MiB", exactly(trial.heapMib()), size.heapTargetMib()));
         }
         results.addAll(behaviourResults("nodes-" + size.name(), trial));
         return results;

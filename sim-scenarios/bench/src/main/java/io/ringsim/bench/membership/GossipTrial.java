@@ -16,23 +16,24 @@ final class GossipTrial {
     private static final Duration WINDOW = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final double MIB = 1 << 20;
+    private static final int SECONDS_PER_HOUR = 3_600;
 
     /**
      * The settings of a trial.
      *
      * @param loss the fraction of messages that are dropped once the ring has settled
-     * @param settling the warm-up time for the failure detectors; a multiple of 5s
-     * @param watching how long the steady state is measured; a multiple of 5s
+     * @param warmUp the warm-up time for the failure detectors; a multiple of 5s
+     * @param measurement how long the steady state is measured; a multiple of 5s
      * @param changes how many nodes change their state, one after another
      */
-    record Plan(int nodes, int seeds, double loss, Duration settling, Duration watching, int changes) {
+    record Plan(int nodes, int seeds, double loss, Duration warmUp, Duration measurement, int changes) {
         Plan withLoss(double share) {
-            return new Plan(nodes, seeds, share, settling, watching, changes);
+            return new Plan(nodes, seeds, share, warmUp, measurement, changes);
         }
 
         /** Returns an estimate of the work. A gossip round of n nodes costs roughly n to the power of 1.5. */
         double work() {
-            Duration perSeed = settling.plus(watching)
+            Duration perSeed = warmUp.plus(measurement)
                     .plus(CHANGE_DURATION.multipliedBy(changes))
                     .plus(CRASH_DURATION);
             return seeds * work(perSeed);
@@ -52,10 +53,10 @@ final class GossipTrial {
     private final DoubleConsumer progress;
     private final List<Double> propagationSeconds = new ArrayList<>();
     private final List<Double> detectionSeconds = new ArrayList<>();
-    private final List<Double> cpu = new ArrayList<>();
+    private final List<Double> cpuSecondsPerSecond = new ArrayList<>();
     private double heapMib;
     private long falsePositives;
-    private long bytes;
+    private long bytesSent;
 
     private GossipTrial(Plan plan, DoubleConsumer progress) {
         this.plan = plan;
@@ -67,7 +68,7 @@ final class GossipTrial {
      *
      * @param progress receives the amount of the plan's work completed since the previous call
      */
-    static GossipTrial of(Plan plan, DoubleConsumer progress) {
+    static GossipTrial run(Plan plan, DoubleConsumer progress) {
         var trial = new GossipTrial(plan, progress);
         for (int seed = 1; seed <= plan.seeds(); seed++) {
             try (var ring = new GossipRing(plan.nodes(), seed)) {
@@ -78,7 +79,7 @@ final class GossipTrial {
     }
 
     private void measure(GossipRing ring) {
-        for (long window = 0; window < plan.settling().dividedBy(WINDOW); window++) {
+        for (long window = 0; window < plan.warmUp().dividedBy(WINDOW); window++) {
             ring.run(WINDOW);
             reportProgress(WINDOW);
         }
@@ -101,13 +102,13 @@ final class GossipTrial {
     private void measureSteadyState(GossipRing ring) {
         long bytesBefore = ring.bytesSent();
         long falsePositivesBefore = ring.falsePositives();
-        for (long window = 0; window < plan.watching().dividedBy(WINDOW); window++) {
+        for (long window = 0; window < plan.measurement().dividedBy(WINDOW); window++) {
             var before = cpuTime();
             ring.run(WINDOW);
-            cpu.add(cpuTime().minus(before).toNanos() / 1e9 / WINDOW.toSeconds());
+            cpuSecondsPerSecond.add(cpuTime().minus(before).toNanos() / 1e9 / WINDOW.toSeconds());
             reportProgress(WINDOW);
         }
-        bytes += ring.bytesSent() - bytesBefore;
+        bytesSent += ring.bytesSent() - bytesBefore;
         falsePositives += ring.falsePositives() - falsePositivesBefore;
         heapMib = Math.max(heapMib, measureHeapMib());
     }
@@ -127,7 +128,7 @@ final class GossipTrial {
     }
 
     private double nodeSeconds() {
-        return (double) plan.seeds() * plan.nodes() * plan.watching().toSeconds();
+        return (double) plan.seeds() * plan.nodes() * plan.measurement().toSeconds();
     }
 
     /** Returns the propagation times of the changes, in seconds. */
@@ -141,20 +142,20 @@ final class GossipTrial {
     }
 
     double falsePositivesPerNodeAndHour() {
-        return falsePositives / nodeSeconds() * 3_600;
+        return falsePositives / nodeSeconds() * SECONDS_PER_HOUR;
     }
 
     double bytesPerNodeAndSecond() {
-        return bytes / nodeSeconds();
+        return bytesSent / nodeSeconds();
     }
 
     /** Returns the CPU seconds per simulated second in steady state. */
-    Percentiles<Double> cpu() {
-        return new Percentiles<>(cpu);
+    Percentiles<Double> cpuSecondsPerSecond() {
+        return new Percentiles<>(cpuSecondsPerSecond);
     }
 
     /** Returns the peak heap that the process retains after garbage collection, in MiB. */
-    double heap() {
+    double heapMib() {
         return heapMib;
     }
 }

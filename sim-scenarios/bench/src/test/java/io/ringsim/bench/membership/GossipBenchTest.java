@@ -68,7 +68,7 @@ class GossipBenchTest {
         var plan = new GossipTrial.Plan(5, 2, 0, Duration.ofSeconds(30), Duration.ofSeconds(10), 2);
         var done = new DoubleAdder();
 
-        var trial = GossipTrial.of(plan, done::add);
+        var trial = GossipTrial.run(plan, done::add);
 
         assertThat(done.sum()).isCloseTo(plan.work(), withPercentage(0.1));
         assertThat(trial.propagationSeconds()).hasSize(2 * 2 * 4);

@@ -24,10 +24,10 @@ public final class DataFormat {
     /** The name of the file in the data directory. */
     public static final String FILE = "format-version";
 
-    private static final int BYTES_MAX = 64;
+    private static final int MAX_VERSION_BYTES = 64;
 
-    /** The entries that are no data: those of the file system, and those that an interrupted first start leaves. */
-    private static final List<String> NO_DATA = List.of("lost+found", "lock", FILE + ".tmp");
+    /** The entries that an empty directory may have, created by the file system or by an interrupted first start. */
+    private static final List<String> IGNORED_ENTRIES = List.of("lost+found", "lock", FILE + ".tmp");
 
     /** A directory that this release or this configuration cannot use. The message includes the remedy. */
     public static final class Unsupported extends IOException {
@@ -89,7 +89,7 @@ public final class DataFormat {
         var file = directory.resolve(FILE);
         String text;
         try (var in = Files.newInputStream(file)) {
-            text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.US_ASCII).strip();
+            text = new String(in.readNBytes(MAX_VERSION_BYTES), StandardCharsets.US_ASCII).strip();
         } catch (IOException failure) {
             throw new IOException(file + " cannot be read; check its owner and permissions", failure);
         }
@@ -107,7 +107,7 @@ public final class DataFormat {
         try (var entries = Files.newDirectoryStream(directory)) {
             for (var entry : entries) {
                 var name = String.valueOf(entry.getFileName());
-                boolean isIgnored = name.startsWith(".") || NO_DATA.contains(name);
+                boolean isIgnored = name.startsWith(".") || IGNORED_ENTRIES.contains(name);
                 if (!isIgnored && (!Files.isDirectory(entry) || hasData(entry))) {
                     return true;
                 }
