@@ -184,7 +184,7 @@ public record SnapshotFiles(Disk disk) {
         if (problems.isEmpty()) {
             return true;
         }
-        var corrupt = problems.get(0).corrupt();
+        var corrupt = problems.get(0);
         var prefix = prefixOf(snapshot.root());
         var remedy = "replace the file with an intact copy, or move " + prefix + snapshot.directory()
                 + " away to load only the snapshots of the other nodes";

@@ -148,8 +148,8 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         }
 
         private boolean checksumMatches() {
-            return (int) checksum.getValue() == part.check()
-                    && (component == Component.INDEX || trailingChecksum.getInt(0) == part.check());
+            return (int) checksum.getValue() == part.checksum()
+                    && (component == Component.INDEX || trailingChecksum.getInt(0) == part.checksum());
         }
 
         @Override
@@ -190,7 +190,7 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
             if (table != null) {
                 chunks.consume(content);
             }
-            if (isFullyReceived() && (int) chunks.digest() != part.check()) {
+            if (isFullyReceived() && (int) chunks.digest() != part.checksum()) {
                 throw new IOException(
                         file.path() + ": all chunks are valid, but the digest differs from the one that the sender"
                                 + " declared; verify the sender's SSTable");

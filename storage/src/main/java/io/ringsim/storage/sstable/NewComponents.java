@@ -95,7 +95,7 @@ final class NewComponents {
     SSTableReader complete(Statistics statistics) throws IOException {
         write(Component.STATISTICS, statistics.write(), new EnumMap<>(Component.class));
         long digest = Integer.toUnsignedLong(
-                statistics.part(Component.DATA).orElseThrow().check());
+                statistics.part(Component.DATA).orElseThrow().checksum());
         create(Component.DIGEST).write(ByteBuffer.wrap(Long.toString(digest).getBytes(StandardCharsets.US_ASCII)), 0);
         create(Component.TOC).write(SSTableFiles.formatToc(statistics.allComponents()), 0);
         ParallelFsync.syncAll(files, writeBehind);

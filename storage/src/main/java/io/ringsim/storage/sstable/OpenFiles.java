@@ -111,7 +111,7 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
         private ByteBuffer read(Component component) throws IOException {
             var file = SmallFile.read(disk, path(component), component);
             var part = part(component);
-            if (file.check() != part.check() || file.size() != part.size()) {
+            if (file.checksum() != part.checksum() || file.size() != part.size()) {
                 throw Header.corrupt(path(component), 0, "the file is intact, but belongs to another SSTable");
             }
             return file.body();

@@ -1,5 +1,7 @@
 package io.ringsim.storage.sstable;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.data.Key;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.storage.disk.CorruptFileException;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies an entire SSTable. Checks every checksum, that the components belong together, that keys and rows are in
@@ -21,17 +24,11 @@ import java.util.zip.Checksum;
 public final class SSTableVerifier {
     private static final int READ_BYTES = 1 << 20;
 
-    /**
-     * A corruption that the verifier found.
-     *
-     * @param corrupt the exception with the file, the offset, the problem and the remedy
-     */
-    public record Problem(CorruptFileException corrupt) {}
-
     private final Disk disk;
     private final String directory;
     private final SSTableId id;
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<CorruptFileException> problems = new ArrayList<>();
+    private @Nullable Key lastIndexedKey;
 
     private SSTableVerifier(Disk disk, String directory, SSTableId id) {
         this.disk = disk;
@@ -44,7 +41,7 @@ public final class SSTableVerifier {
      *
      * @throws IOException if a read fails for a reason other than corruption
      */
-    public static List<Problem> verify(Disk disk, String directory, SSTableId id) throws IOException {
+    public static List<CorruptFileException> verify(Disk disk, String directory, SSTableId id) throws IOException {
         var verifier = new SSTableVerifier(disk, directory, id);
         verifier.runCheck(verifier::verifyAll);
         return List.copyOf(verifier.problems);
@@ -61,12 +58,12 @@ public final class SSTableVerifier {
         try {
             check.run();
         } catch (CorruptFileException corrupt) {
-            problems.add(new Problem(corrupt));
+            problems.add(corrupt);
         } catch (UncheckedIOException wrapped) {
             if (!(wrapped.getCause() instanceof CorruptFileException corrupt)) {
                 throw wrapped.getCause();
             }
-            problems.add(new Problem(corrupt));
+            problems.add(corrupt);
         }
     }
 
@@ -105,13 +102,13 @@ public final class SSTableVerifier {
             case SUMMARY, FILTER, COMPRESSION_INFO -> {
                 var part = stored.part(component).orElseThrow();
                 var file = SmallFile.read(disk, path, component);
-                if (file.check() != part.check() || file.size() != part.size()) {
+                if (file.checksum() != part.checksum() || file.size() != part.size()) {
                     throw Header.corrupt(path, 0, "the file is intact, but belongs to another SSTable");
                 }
             }
             case DIGEST -> {
                 long digest = Integer.toUnsignedLong(
-                        stored.part(Component.DATA).orElseThrow().check());
+                        stored.part(Component.DATA).orElseThrow().checksum());
                 if (!SSTableFiles.readText(disk, path).equals(Long.toString(digest))) {
                     throw Header.corrupt(path, 0, "the digest does not match that of the data, " + digest);
                 }
@@ -137,7 +134,7 @@ public final class SSTableVerifier {
                 offset += buffer.position();
                 checksum.update(buffer.flip());
             }
-            if ((int) checksum.getValue() != expected.check()) {
+            if ((int) checksum.getValue() != expected.checksum()) {
                 throw Header.corrupt(path, 0, "the checksum of the whole file does not match");
             }
         }
@@ -150,11 +147,9 @@ public final class SSTableVerifier {
         var scanner = new PartitionScanner(
                 files.data(), table, stored.partitioner(), List.of(files.wholeSection(stored.partitioner())));
         var content = new ContentStatistics(table.comparator());
-        var lastKey = new ArrayList<Key>(1);
         long end = files.index().forEach(new ReadBuffers(), (key, entry) -> {
             verifyRows(files, readIndexedPartition(files, scanner, key, entry), entry, content);
-            lastKey.clear();
-            lastKey.add(key);
+            lastIndexedKey = key;
         });
 
         if (scanner.hasNext()) {
@@ -163,7 +158,7 @@ public final class SSTableVerifier {
         if (end != files.index().size()) {
             throw Header.corrupt(path(Component.INDEX), end, "unexpected bytes after the last index block");
         }
-        verifyStatistics(stored, content, lastKey.get(0));
+        verifyStatistics(stored, content, requireNonNull(lastIndexedKey));
     }
 
     /** Returns the scanner's next partition, after checking that the index entry and the Bloom filter agree with it. */

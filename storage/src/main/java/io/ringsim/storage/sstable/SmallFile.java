@@ -9,10 +9,10 @@ import java.util.zip.CRC32C;
 /**
  * An SSTable component that is read into memory whole. It consists of a header, a body, and the CRC32C of both.
  *
- * @param check the CRC32C
+ * @param checksum the CRC32C
  * @param size the size of the file, in bytes
  */
-record SmallFile(ByteBuffer body, int check, long size) {
+record SmallFile(ByteBuffer body, int checksum, long size) {
     /** The maximum size of such a component, which bounds the allocation for reading it. */
     static final int LIMIT = 1 << 30;
 
@@ -28,11 +28,11 @@ record SmallFile(ByteBuffer body, int check, long size) {
             content.flip();
             Header.check(component, content, path);
             int end = (int) size - Integer.BYTES;
-            int check = crc(content.array(), end);
-            if (check != content.getInt(end)) {
+            int checksum = crc(content.array(), end);
+            if (checksum != content.getInt(end)) {
                 throw Header.corrupt(path, 0, "checksum mismatch");
             }
-            return new SmallFile(content.limit(end).slice(), check, size);
+            return new SmallFile(content.limit(end).slice(), checksum, size);
         }
     }
 

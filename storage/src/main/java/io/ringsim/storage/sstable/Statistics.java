@@ -32,7 +32,7 @@ import java.util.Optional;
  *             varint segment and varint offset of the first commit log position, the same for the last position,
  *             varint level, varint repaired at (milliseconds since the epoch; 0 if unrepaired),
  *             varint deletion times, for each: long time, varint count,
- *             varint components, for each: byte component, varint size, varint check
+ *             varint components, for each: byte component, varint size, varint checksum
  *   flags     1 has partition deletions, 2 the counts are estimates and the minima and maxima are only bounds
  * </pre>
  *
@@ -69,10 +69,10 @@ record Statistics(
     /**
      * The expected size and checksum of a component.
      *
-     * @param check the CRC-32 digest for the data, the CRC32C of the whole file for the index, and the trailing CRC32C
+     * @param checksum the CRC-32 digest for the data, the CRC32C of the whole file for the index, and the trailing CRC32C
      *     for other components
      */
-    record Part(long size, int check) {}
+    record Part(long size, int checksum) {}
 
     static Statistics read(Disk disk, String path) throws IOException {
         var body = SmallFile.read(disk, path, Component.STATISTICS).body();
@@ -190,7 +190,7 @@ record Statistics(
         for (var entry : components.entrySet()) {
             to.put(entry.getKey().letter());
             Varint.put(to, entry.getValue().size());
-            Varint.put(to, Integer.toUnsignedLong(entry.getValue().check()));
+            Varint.put(to, Integer.toUnsignedLong(entry.getValue().checksum()));
         }
         return to.flip();
     }

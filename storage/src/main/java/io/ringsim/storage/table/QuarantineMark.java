@@ -51,7 +51,7 @@ record QuarantineMark(Disk disk, String directory) {
         for (var suspect : suspects()) {
             var problems = SSTableVerifier.verify(disk, directory, suspect);
             if (!problems.isEmpty()) {
-                return Optional.of(problems.get(0).corrupt());
+                return Optional.of(problems.get(0));
             }
         }
         remove();

@@ -138,9 +138,9 @@ class SSTableFaultsTest {
                 var problems = SSTableVerifier.verify(disk, "data", ID);
 
                 assertThat(problems).as(about).isNotEmpty();
-                assertThat(problems.get(0).corrupt().getMessage())
+                assertThat(problems.get(0).getMessage())
                         .as(about)
-                        .contains(problems.get(0).corrupt().path());
+                        .contains(problems.get(0).path());
                 // Reads verify every byte except those of the digest.
                 assertThat(refused).as(about).isEqualTo(component != Component.DIGEST);
                 disk.flip(path, offset, bit);

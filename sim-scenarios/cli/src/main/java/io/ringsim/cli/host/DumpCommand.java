@@ -214,7 +214,7 @@ public final class DumpCommand implements Callable<Integer> {
         int corruptCount = 0;
         for (var id : selection.ids()) {
             var problems = SSTableVerifier.verify(selection.disk(), selection.directory(), id);
-            problems.forEach(problem -> shell.out().println(IndexDirectories.describe(problem.corrupt())));
+            problems.forEach(problem -> shell.out().println(IndexDirectories.describe(problem)));
             corruptCount += problems.isEmpty() ? 0 : 1;
         }
         for (var index : selection.indexes()) {
