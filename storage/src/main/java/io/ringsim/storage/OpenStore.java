@@ -186,9 +186,12 @@ final class OpenStore {
 
     /** Rejects a read of a non-local table if this node is not a replica yet. Returns true if the read was rejected. */
     private boolean rejectIfNotReplica(TableId table, ActorRef<? super LocalStore.Refused> replyTo) {
-        var rejection = record.readRejectionReason().filter(any -> !LocalStore.isSystemTable(table));
-        rejection.ifPresent(reason -> replyTo.tell(new LocalStore.Refused(reason)));
-        return rejection.isPresent();
+        var rejection = record.readRejectionReason();
+        if (rejection.isEmpty() || LocalStore.isSystemTable(table)) {
+            return false;
+        }
+        replyTo.tell(new LocalStore.Refused(rejection.get()));
+        return true;
     }
 
     private Behavior<LocalStore.Command> rejectWithheldRead(ActorRef<? super LocalStore.Refused> replyTo) {

@@ -152,10 +152,11 @@ final class NodeOperations {
 
     /** Sends a command to the store of a node, or replies with a failure if the node is not running. */
     private void tellStore(NodeId node, LocalStore.Command command, ActorRef<? super Maintenance.Failed> replyTo) {
-        wiring.storeOf(node)
-                .filter(any -> nodes.actor(node).isPresent())
-                .ifPresentOrElse(
-                        store -> store.tell(command),
-                        () -> replyTo.tell(new Maintenance.Failed(nodes.unavailableReason(node))));
+        var store = wiring.storeOf(node);
+        if (store.isPresent() && nodes.actor(node).isPresent()) {
+            store.get().tell(command);
+        } else {
+            replyTo.tell(new Maintenance.Failed(nodes.unavailableReason(node)));
+        }
     }
 }

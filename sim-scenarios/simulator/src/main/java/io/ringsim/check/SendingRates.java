@@ -100,8 +100,8 @@ public final class SendingRates implements NetworkObserver {
     /** Returns the most that a node may send. If entire SSTables have a separate limit, the two limits add up. */
     static Rate limit(Tuning tuning) {
         var limits = tuning.streaming().throughput();
-        var entireLimits = limits.entire().filter(any -> tuning.engine().streamEntireSSTables());
-        if (entireLimits.isEmpty()) {
+        var entireLimits = limits.entire();
+        if (entireLimits.isEmpty() || !tuning.engine().streamEntireSSTables()) {
             return new Rate(limits.outbound());
         }
         // A limit of 0 means unlimited.

@@ -149,6 +149,6 @@ final class TimelineChecks {
         return step.start()
                 .guard()
                 .flatMap(condition -> condition.findProblem(timeline))
-                .or(() -> step.action().findProblem(timeline).filter(any -> hasNoEffect));
+                .or(() -> hasNoEffect ? step.action().findProblem(timeline) : Optional.empty());
     }
 }

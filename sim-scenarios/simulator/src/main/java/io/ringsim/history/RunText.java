@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The descriptions of disks, overloads and faults that the warnings and the summary of a run share. */
@@ -61,36 +60,52 @@ public final class RunText {
                 && disk.peak() >= NEARLY_FULL * disk.capacity().get();
     }
 
+    private static boolean isNearlyEmpty(DiskUse disk) {
+        return disk.capacity().isPresent()
+                && disk.peak() < onePercentOf(disk.capacity().get());
+    }
+
+    /** Formats used space as a percentage, or in bytes if the capacity is unknown or the disk is nearly empty. */
+    private static String formatUse(DiskUse disk, long bytes) {
+        if (disk.capacity().isEmpty() || isNearlyEmpty(disk)) {
+            return Amounts.bytes(bytes);
+        }
+        return Amounts.decimal(100.0 * bytes / disk.capacity().get(), 1) + "%";
+    }
+
     /** Describes a disk and, if it was nearly full, what has filled it. */
     public static String describeDisk(DiskUse disk, RunResult run) {
-        long capacity = disk.capacity().orElse(Long.MAX_VALUE);
-        boolean isInPercent = disk.peak() >= onePercentOf(capacity);
-        Function<Long, String> formatUse =
-                bytes -> isInPercent ? Amounts.decimal(100.0 * bytes / capacity, 1) + "%" : Amounts.bytes(bytes);
-        var peak = formatUse.apply(disk.peak());
-        var text = disk.node() + " at " + peak + (disk.capacity().isPresent() ? " of " + Amounts.bytes(capacity) : "");
-        if (!formatUse.apply(disk.initial()).equals(peak)) {
-            text += ", up from " + formatUse.apply(disk.initial());
+        var peak = formatUse(disk, disk.peak());
+        var ofCapacity =
+                disk.capacity().map(bytes -> " of " + Amounts.bytes(bytes)).orElse("");
+        var text = disk.node() + " at " + peak + ofCapacity;
+        if (!formatUse(disk, disk.initial()).equals(peak)) {
+            text += ", up from " + formatUse(disk, disk.initial());
         }
-        if (!formatUse.apply(disk.end()).equals(peak)) {
-            text += ", " + formatUse.apply(disk.end()) + " at the end";
+        if (!formatUse(disk, disk.end()).equals(peak)) {
+            text += ", " + formatUse(disk, disk.end()) + " at the end";
         }
         return isNearlyFull(disk) ? text + ": nearly full, because " + causeOfGrowth(disk, run) : text;
     }
 
     /** Describes the required space and the range of the peak. Returns empty if neither differs from the peak, or the disk is nearly empty. */
     public static Optional<String> describeDiskRange(DiskUse disk) {
-        if (disk.peak() < onePercentOf(disk.capacity().orElse(0L))) {
+        boolean differsFromPeak = disk.compactionCopies() > 0 || !disk.range().isEmpty();
+        if (!differsFromPeak || isNearlyEmpty(disk)) {
             return Optional.empty();
         }
-        var range = disk.range().isEmpty()
-                ? "none; "
-                : disk.range().get(0).formatUsage() + " to "
-                        + disk.range().get(1).formatUsage() + ", depending on the SSTable sizes; ";
         return disk.required()
-                .filter(any -> disk.compactionCopies() > 0 || !disk.range().isEmpty())
-                .map(required ->
-                        range + "required, without compactions: " + required.formatUsage() + " on " + required.node());
+                .map(required -> describePeakRange(disk) + "; required, without compactions: " + required.formatUsage()
+                        + " on " + required.node());
+    }
+
+    private static String describePeakRange(DiskUse disk) {
+        if (disk.range().isEmpty()) {
+            return "none";
+        }
+        var lowest = disk.range().get(0);
+        var highest = disk.range().get(1);
+        return lowest.formatUsage() + " to " + highest.formatUsage() + ", depending on the SSTable sizes";
     }
 
     private static long onePercentOf(long bytes) {

@@ -91,8 +91,10 @@ public record StatementAttempt(
 
     /** Returns the statement that must succeed first, if this request creates a table with its own keyspace. */
     public Optional<String> prerequisite() {
+        if (kind != Kind.CREATE) {
+            return Optional.empty();
+        }
         return table.replication()
-                .filter(any -> kind == Kind.CREATE)
                 .map(replication ->
                         "CREATE KEYSPACE IF NOT EXISTS " + keyspace() + " WITH replication = " + replication);
     }

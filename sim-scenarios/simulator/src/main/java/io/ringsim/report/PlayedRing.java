@@ -194,7 +194,9 @@ final class PlayedRing {
      * complete.
      */
     static Optional<NodeId> departedNode(OperationRun operation) {
-        var dead = operation.operation().equals("remove") ? Optional.of(operation.node()) : operation.dead();
-        return dead.filter(any -> operation.outcome() == Outcome.COMPLETED);
+        if (operation.outcome() != Outcome.COMPLETED) {
+            return Optional.empty();
+        }
+        return operation.operation().equals("remove") ? Optional.of(operation.node()) : operation.dead();
     }
 }

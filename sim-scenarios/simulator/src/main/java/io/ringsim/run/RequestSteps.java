@@ -134,7 +134,7 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
             return new OperatorAction.Bootstrap(
                     join.node(), join.location(), Math.max(1, tokens.size()), tokens, streams);
         }
-        var coordinator = receiver.filter(any -> request.isRunByAnotherNode());
+        Optional<NodeId> coordinator = request.isRunByAnotherNode() ? receiver : Optional.empty();
         return new OperatorAction.Requested(
                 request, OperatorAction.Requested.of(request).values(), coordinator);
     }

@@ -159,7 +159,7 @@ final class Statements {
     private void sendWithRetries(
             CqlStep step, int key, Optional<Duration> retryInterval, Duration arrival, int retries, Runnable onEnded) {
         var table = new StatementAttempt.Table(
-                step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
+                step.table(), step.ownsKeyspace() ? Optional.of(replication()) : Optional.empty());
         send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, attempt -> {
             boolean isDecided = attempt.isAcknowledged() || attempt.response().status() == CqlReply.Status.INVALID;
             boolean canRetry = retryInterval.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0;
@@ -258,7 +258,7 @@ final class Statements {
                 attempt.via(),
                 attempt.start(),
                 attempt.cql().replace("\"", ""),
-                Optional.of(attempt.key()).filter(any -> attempt.kind().changesRows()),
+                attempt.kind().changesRows() ? Optional.of(attempt.key()) : Optional.empty(),
                 reply.status().name().toLowerCase(Locale.ROOT),
                 hasRows ? Amounts.count(reply.rows().size(), "row") : reply.error()));
     }

@@ -34,8 +34,8 @@ final class DirectCqlClient implements CqlClient {
     @Override
     public void send(
             String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
-        var state = ring.peekState(node).filter(any -> node.acceptsClients());
-        if (state.isEmpty()) {
+        var state = ring.peekState(node);
+        if (state.isEmpty() || !node.acceptsClients()) {
             callback.accept(CqlReply.notSent("cannot connect"));
             return;
         }

@@ -207,8 +207,9 @@ final class RandomStatements {
 
     /** Returns a query of all partitions, given in token order. Most are restricted by a column that may be indexed. */
     Select nextScan(List<Key> keys) {
-        var filter = Optional.of(new Filter(random.pick(Column.SELECTED), randomUpTo(VALUE_COUNT)))
-                .filter(any -> !random.withProbability(CLAUSE_PROBABILITY));
+        var candidate = new Filter(random.pick(Column.SELECTED), randomUpTo(VALUE_COUNT));
+        Optional<Filter> filter =
+                random.withProbability(CLAUSE_PROBABILITY) ? Optional.empty() : Optional.of(candidate);
         var relations = filter.stream().map(wanted -> wanted.column() + " = " + wanted.value());
         return select(keys, relations.toList(), filter, /* isReversed= */ false);
     }

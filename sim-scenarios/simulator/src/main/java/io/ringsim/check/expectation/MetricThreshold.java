@@ -129,7 +129,7 @@ public record MetricThreshold(
     private Optional<Double> boundOfPhases(MetricQuery query) {
         boolean namesPeriod =
                 window.isPresent() || query.groups().keySet().stream().anyMatch(RequestGroup.Dimension::isPhase);
-        return boundOfSlo(query).filter(any -> !namesPeriod);
+        return namesPeriod ? Optional.empty() : boundOfSlo(query);
     }
 
     private Optional<Double> boundOfSlo(MetricQuery query) {
@@ -375,9 +375,7 @@ public record MetricThreshold(
     public Bound bound(MetricTable table) {
         var query = query(table);
         var values = Stream.concat(min.stream(), max.stream()).map(query::parse).toList();
-        var prefix = node.filter(any -> query.isOfDiskSpace())
-                .map(id -> "node." + id + ".")
-                .orElse("");
+        var prefix = node.isPresent() && query.isOfDiskSpace() ? "node." + node.get() + "." : "";
         var column = prefix + query.namedMetric().column();
         return new Bound(
                 name(),
