@@ -108,22 +108,22 @@ final class CallSiteTransformer implements ClassFileTransformer {
                 return true;
             }
         }
-        var hasSynchronizedMethod = new boolean[1];
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9) {
-                    @Override
-                    public @Nullable MethodVisitor visitMethod(
-                            int access,
-                            String name,
-                            String descriptor,
-                            @Nullable String signature,
-                            String @Nullable [] exceptions) {
-                        hasSynchronizedMethod[0] |= GuardedMethod.appliesTo(access);
-                        return null;
-                    }
-                },
-                ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        return hasSynchronizedMethod[0];
+        var visitor = new ClassVisitor(Opcodes.ASM9) {
+            private boolean hasSynchronizedMethod;
+
+            @Override
+            public @Nullable MethodVisitor visitMethod(
+                    int access,
+                    String name,
+                    String descriptor,
+                    @Nullable String signature,
+                    String @Nullable [] exceptions) {
+                hasSynchronizedMethod |= GuardedMethod.appliesTo(access);
+                return null;
+            }
+        };
+        reader.accept(visitor, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        return visitor.hasSynchronizedMethod;
     }
 
     /**

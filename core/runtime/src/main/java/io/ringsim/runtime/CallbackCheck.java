@@ -53,13 +53,27 @@ public final class CallbackCheck {
         private boolean hasRace; // whether two accesses were unordered
     }
 
+    /** The number of writes by one instruction. */
+    private static final class WriteCounts {
+        private long inTasks;
+        private long outsideTasks;
+
+        long incrementAndGet(boolean isInTask) {
+            if (isInTask) {
+                inTasks++;
+                return inTasks;
+            }
+            outsideTasks++;
+            return outsideTasks;
+        }
+    }
+
     private static final long NEVER = -1; // the logical time of an access that has not happened
     private static final int MAX_ENTRIES = 50_000; // the history is discarded at this size
     private static final int MAX_VARIABLES = 64; // per object
 
     private final World world;
-    /** The number of writes by each instruction: outside tasks at index 0, and in tasks at index 1. */
-    private final IdentityHashMap<String, long[]> writesBySite = new IdentityHashMap<>();
+    private final IdentityHashMap<String, WriteCounts> writesBySite = new IdentityHashMap<>();
 
     private final IdentityHashMap<Object, SharedObject> shared = new IdentityHashMap<>();
     private final IdentityHashMap<Object, Object> mapsByView = new IdentityHashMap<>();
@@ -107,10 +121,9 @@ public final class CallbackCheck {
         if (!isEnabled) {
             return false;
         }
-        var writes = writesBySite.computeIfAbsent(site, any -> new long[2]);
-        int index = isInTask() ? 1 : 0;
-        writes[index]++;
-        boolean isPowerOfTwo = Long.bitCount(writes[index]) == 1;
+        var writes = writesBySite.computeIfAbsent(site, any -> new WriteCounts());
+        long count = writes.incrementAndGet(isInTask());
+        boolean isPowerOfTwo = Long.bitCount(count) == 1;
         return isPowerOfTwo || (isTracking && shared.containsKey(backingObject(target)));
     }
 

@@ -122,21 +122,22 @@ record LogCase(SampleRows rows, List<Mutation> mutations) {
 
     /** Replays the log, checks that no row is missing, and returns the bytes of the rows. */
     private long replayAll(BenchFolder folder) {
-        var replayed = new long[1];
+        long replayed;
         try {
-            LogReplay.replay(
+            var report = LogReplay.replay(
                     disk(folder),
                     DIRECTORY,
                     SETTINGS,
                     Partitioner.MURMUR3,
                     table ->
                             Optional.of(FlushedPositions.NOTHING.union(CommitLogPosition.NONE, CommitLogPosition.NONE)),
-                    (mutation, position) -> replayed[0]++);
+                    (mutation, position) -> {});
+            replayed = report.replayed();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (replayed[0] != rows.count()) {
-            throw new IllegalStateException(replayed[0] + " of " + rows.count() + " rows were replayed");
+        if (replayed != rows.count()) {
+            throw new IllegalStateException(replayed + " of " + rows.count() + " rows were replayed");
         }
         return rows.bytes();
     }
