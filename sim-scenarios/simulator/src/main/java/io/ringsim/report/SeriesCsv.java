@@ -45,6 +45,9 @@ final class SeriesCsv {
         var rows = text.lines().map(line -> line.split(",", -1)).toList();
         Map<String, List<Double>> values = new LinkedHashMap<>();
         try {
+            if (rows.isEmpty() || rows.stream().anyMatch(row -> row.length < rows.get(0).length)) {
+                throw new NumberFormatException("the header or a value is missing");
+            }
             for (int column = 1; column < rows.get(0).length; column++) {
                 var columnValues = new ArrayList<Double>();
                 for (var row : rows.subList(1, rows.size())) {
@@ -55,7 +58,7 @@ final class SeriesCsv {
             // The second window, in the third line, starts after one window length.
             long windowSeconds = rows.size() > 2 ? Long.parseLong(rows.get(2)[0]) : 1;
             return new TimeSeries(Duration.ofSeconds(windowSeconds), values, disks);
-        } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
+        } catch (NumberFormatException damaged) {
             throw notNumeric(file, damaged);
         }
     }
@@ -76,13 +79,16 @@ final class SeriesCsv {
     static List<DiskRow> readDisks(String file, String text) {
         try {
             return text.lines().skip(1).map(SeriesCsv::parseDiskRow).toList();
-        } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
+        } catch (NumberFormatException damaged) {
             throw notNumeric(file, damaged);
         }
     }
 
     private static DiskRow parseDiskRow(String line) {
         var fields = List.of(line.split(",", -1));
+        if (fields.size() < LEADING_DISK_COLUMNS + DiskRow.PARTS.size()) {
+            throw new NumberFormatException("a value is missing");
+        }
         long millis = Long.parseLong(fields.get(1));
         long capacity = Long.parseLong(fields.get(2));
         var parts = fields.subList(LEADING_DISK_COLUMNS, LEADING_DISK_COLUMNS + DiskRow.PARTS.size());

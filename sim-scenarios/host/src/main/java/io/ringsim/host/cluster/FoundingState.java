@@ -61,13 +61,14 @@ public record FoundingState(
         try {
             var rows = lines.stream().map(FoundingState::decodeLine).toList();
             var header = rows.get(0);
+            requireFields(header, 3);
             var directory = header.get(0);
             int attempt = Integer.parseInt(header.get(1));
             boolean isPrepared = !header.get(2).equals("false");
             Optional<FoundingProposal> proposal =
                     rows.size() == 1 ? Optional.empty() : Optional.of(parseProposal(rows.subList(1, rows.size())));
             return new FoundingState(ring, directory, attempt, isPrepared, proposal);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+        } catch (IllegalArgumentException malformed) {
             throw new CorruptFileException(FILE, 0, "the file is malformed", "restore it from a backup", malformed);
         }
     }
@@ -82,10 +83,12 @@ public record FoundingState(
         var founders = new ArrayList<FoundingHost>();
         nodesByDirectory.forEach((directory, nodes) -> founders.add(new FoundingHost(directory, nodes)));
         var header = rows.get(0);
+        requireFields(header, 2);
         return new FoundingProposal(header.get(0), Integer.parseInt(header.get(1)), founders);
     }
 
     private static FoundingNode parseNode(List<String> row) {
+        requireFields(row, TOKENS_FROM);
         return new FoundingNode(
                 row.get(1),
                 row.get(2),
@@ -93,6 +96,12 @@ public record FoundingState(
                 row.get(4),
                 row.subList(TOKENS_FROM, row.size()),
                 /* allocateFor= */ 0);
+    }
+
+    private static void requireFields(List<String> row, int minCount) {
+        if (row.size() < minCount) {
+            throw new IllegalArgumentException("a line has " + row.size() + " fields, but needs " + minCount);
+        }
     }
 
     private static List<String> decodeLine(String line) {
