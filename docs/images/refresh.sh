@@ -39,8 +39,8 @@ stage() {
   ./ringsim run "$work/scenarios/shop.yaml" --out "$work" "$@" || [ $? = 1 ]
 }
 
-./ringsim run bootstrap --out "$work"
-screenshot report 1440,840 "file://$work/latest/report.html#at=500"
+./ringsim run examples/scale-in.yaml --out "$work"
+screenshot report 1440,700 "file://$work/latest/report.html"
 
 stage 1-bootstrap
 part tutorial-bootstrap ':is(figure.ring, .now)' 11
