@@ -85,6 +85,9 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
 
     /** Returns the length of the value of the component that starts at an offset. */
     private static int lengthAt(Bytes composite, int offset) {
+        if (offset + FRAMING_BYTES > composite.size()) {
+            throw new IllegalArgumentException(composite + " is truncated");
+        }
         int size = (composite.at(offset) & 0xFF) << Byte.SIZE | (composite.at(offset + 1) & 0xFF);
         if (offset + FRAMING_BYTES + size > composite.size()) {
             throw new IllegalArgumentException(composite + " is truncated");

@@ -112,6 +112,14 @@ class ComparatorTypeTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"00", "0001", "000161", "0001610000"})
+    void aTruncatedCompositeIsRejected(String hex) {
+        assertThatThrownBy(() -> CompositeType.split(Bytes.hex(hex)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageEndingWith("is truncated");
+    }
+
     @Test
     void aPrefixSliceContainsTheRowsThatStartWithIt() {
         var random = Randomness.of(2);

@@ -79,7 +79,7 @@ final class CqlDumpTypes implements DumpTypes {
     private static List<Bytes> split(Bytes key) {
         try {
             return CompositeType.split(key);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException notComposite) {
+        } catch (IllegalArgumentException notComposite) {
             return List.of();
         }
     }
