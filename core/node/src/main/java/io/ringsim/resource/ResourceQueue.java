@@ -79,8 +79,11 @@ public final class ResourceQueue {
 
         static Background of(List<Arrivals> requests, SharedArrivals shared, double bulk, int serverCount) {
             double rate = 0;
-            double utilization = shared.own().perSecond() * shared.own().meanNanos() / NANOS_PER_SECOND / serverCount;
-            double residual = shared.own().residualNanos() / serverCount;
+            double utilization = shared.queueArrivals().perSecond()
+                    * shared.queueArrivals().meanNanos()
+                    / NANOS_PER_SECOND
+                    / serverCount;
+            double residual = shared.queueArrivals().residualNanos() / serverCount;
             for (var arrivals : requests) {
                 rate += arrivals.perSecond() / NANOS_PER_SECOND;
                 utilization += arrivals.perSecond() * arrivals.meanNanos() / NANOS_PER_SECOND / serverCount;
@@ -374,12 +377,14 @@ public final class ResourceQueue {
      * after which its state no longer depends on single arrivals.
      */
     private long memoryNanos(long now) {
-        double rate = background.requestsPerNano + background.shared.own().perSecond() / NANOS_PER_SECOND + sliceRate();
+        double rate = background.requestsPerNano
+                + background.shared.queueArrivals().perSecond() / NANOS_PER_SECOND
+                + sliceRate();
         if (rate == 0) {
             return 0;
         }
         double idle = Math.max(IDLE_SHARE_MIN, 1 - background.requestUtilization * servers.slowdownAt(now));
-        double longestService = background.shared.own().meanNanos();
+        double longestService = background.shared.queueArrivals().meanNanos();
         for (var arrivals : background.requests) {
             longestService = Math.max(longestService, arrivals.meanNanos());
         }
@@ -428,7 +433,8 @@ public final class ResourceQueue {
     private long serveShared(long first, long until, long now) {
         long time = first;
         while (time <= until) {
-            servers.serve(time, background.shared.own().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+            servers.serve(
+                    time, background.shared.queueArrivals().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
             time = background.shared.nextArrival(time, now);
         }
         return time;

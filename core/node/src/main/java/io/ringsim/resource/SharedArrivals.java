@@ -8,9 +8,9 @@ import io.ringsim.runtime.Randomness;
  *
  * @param seed the same for all queues
  * @param perSecond the rate of the process, which is the same for all queues
- * @param own the requests that this queue serves; if their rate is lower, it gets a random part of the process
+ * @param queueArrivals the requests that this queue serves; if their rate is lower, it gets a random part of the process
  */
-public record SharedArrivals(long seed, double perSecond, Arrivals own) {
+public record SharedArrivals(long seed, double perSecond, Arrivals queueArrivals) {
     /** No requests. */
     public static final SharedArrivals NONE = new SharedArrivals(0, 0, Arrivals.of(0, 0));
 
@@ -21,7 +21,7 @@ public record SharedArrivals(long seed, double perSecond, Arrivals own) {
      * there is none.
      */
     long nextArrival(long fromNanos, long toNanos) {
-        if (own.perSecond() == 0) {
+        if (queueArrivals.perSecond() == 0) {
             return Long.MAX_VALUE;
         }
         // Each slot of one mean gap has its own random sequence, so no earlier arrival has to be computed.
@@ -32,7 +32,7 @@ public record SharedArrivals(long seed, double perSecond, Arrivals own) {
                     offsetInSlot < 1;
                     offsetInSlot += Arrivals.gap(random.nextLong())) {
                 long arrivalNanos = (long) ((slot + offsetInSlot) * meanGapNanos);
-                boolean reachesThisQueue = random.nextDouble() * perSecond < own.perSecond();
+                boolean reachesThisQueue = random.nextDouble() * perSecond < queueArrivals.perSecond();
                 if (reachesThisQueue && arrivalNanos > fromNanos) {
                     return arrivalNanos <= toNanos ? arrivalNanos : Long.MAX_VALUE;
                 }

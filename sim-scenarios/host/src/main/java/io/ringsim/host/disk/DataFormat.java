@@ -54,7 +54,7 @@ public final class DataFormat {
             checkVersion(directory);
         } else if (Files.isDirectory(directory) && hasData(directory)) {
             throw new Unsupported(directory + " is not empty, but has no file " + FILE
-                    + ": its volume is not mounted, or it is no data directory of a RingSim release."
+                    + ": its volume is not mounted, or it is not a data directory of a RingSim release."
                     + " Nothing was changed. Mount the volume, or specify another directory");
         }
     }
