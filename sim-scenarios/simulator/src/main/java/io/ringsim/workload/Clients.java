@@ -266,8 +266,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
 
     private Behavior<Command> resumeIfPaused() {
         setup.running().sampling().filter(RequestSampling::isPaused).ifPresent(sampling -> {
-            uncountedRequests.addAll(setup.running().recordEstimates());
-            sampling.beginBurst();
+            recordEstimates(sampling.endPause());
             timers.cancel(Resume.INSTANCE);
             countAtNextMultipleOf(COUNT_INTERVAL);
             mainClients.forEach(client -> client.tell(WorkloadClient.Sampling.RESUME));
@@ -275,9 +274,14 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return this;
     }
 
+    private void recordEstimates(List<MeasuredRequest> estimates) {
+        setup.running().onEstimated(estimates);
+        uncountedRequests.addAll(estimates);
+    }
+
     /** Publishes the requests since the previous count, with estimates for those that the sampling has left out. */
     private Behavior<Command> publishCounts() {
-        uncountedRequests.addAll(setup.running().recordEstimates());
+        setup.running().sampling().map(RequestSampling::takeEstimates).ifPresent(this::recordEstimates);
         if (!uncountedRequests.isEmpty()) {
             setup.running().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncountedRequests)));
         }

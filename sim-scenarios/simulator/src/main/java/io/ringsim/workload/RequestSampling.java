@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the clients of a workload pause in a steady state, and estimates the requests that they then leave out.
@@ -60,17 +61,11 @@ final class RequestSampling {
 
     private long hintChangesAtBurstStart;
 
-    /** The length of the running pause, or zero. */
-    private Duration pauseLength = Duration.ZERO;
+    /** The running pause; null during a burst. */
+    private @Nullable Pause pause;
 
     /** The total length of the pauses that have ended. */
     private long earlierPausesNanos;
-
-    // The start of the running pause, and how far takeEstimates has progressed through it
-    private Duration pausedAt = Duration.ZERO;
-    private Duration estimatedUntil = Duration.ZERO;
-    private long estimatedRequests;
-    private int nextSampleIndex;
 
     /**
      * Creates the sampling of clients that start now.
@@ -87,12 +82,13 @@ final class RequestSampling {
     }
 
     boolean isPaused() {
-        return !pauseLength.isZero();
+        return pause != null;
     }
 
     /** Returns the total time of the pauses so far. */
     long pausedNanos() {
-        return earlierPausesNanos + (isPaused() ? ring.now().minus(pausedAt).toNanos() : 0);
+        return earlierPausesNanos
+                + (pause == null ? 0 : ring.now().minus(pause.startedAt).toNanos());
     }
 
     /** Records a request that has ended. Returns the length of the pause that begins now, if any. */
@@ -110,12 +106,8 @@ final class RequestSampling {
             beginBurst();
             return Optional.empty();
         }
-        pauseLength = longest;
-        pausedAt = now;
-        estimatedUntil = now;
-        estimatedRequests = 0;
-        nextSampleIndex = 0;
-        return Optional.of(pauseLength);
+        pause = new Pause(now, longest);
+        return Optional.of(longest);
     }
 
     /** Returns the longest pause that all limits allow now. The result is zero or negative if they allow none. */
@@ -138,11 +130,16 @@ final class RequestSampling {
         return Collections.min(limits);
     }
 
-    /**
-     * Ends the pause, if any, and starts a new burst. This discards the requests from which a pause is estimated, so
-     * call {@link #takeEstimates} first to end a pause.
-     */
-    void beginBurst() {
+    /** Ends the pause and begins a new burst. Returns the {@linkplain #takeEstimates estimates} not yet taken. */
+    List<MeasuredRequest> endPause() {
+        var estimates = takeEstimates();
+        earlierPausesNanos = pausedNanos();
+        pause = null;
+        beginBurst();
+        return estimates;
+    }
+
+    private void beginBurst() {
         boolean hasFailure = !burst.stream().allMatch(MeasuredRequest::isSuccess);
         if (hasFailure && ring.steadyState().hasLasted(AFTER_CHANGE)) {
             failedAt = Optional.of(ring.now());
@@ -151,10 +148,8 @@ final class RequestSampling {
             hintsChangedAt = ring.now();
         }
         hintChangesAtBurstStart = ring.coordinatorReports().hintChanges();
-        earlierPausesNanos = pausedNanos();
         burst.clear();
         burstStart = ring.now();
-        pauseLength = Duration.ZERO;
     }
 
     /**
@@ -163,34 +158,51 @@ final class RequestSampling {
      * Returns an empty list outside a pause.
      */
     List<MeasuredRequest> takeEstimates() {
-        if (!isPaused()) {
-            return List.of();
-        }
-        var from = estimatedUntil;
-        estimatedUntil = ring.now();
-        var span = estimatedUntil.minus(from);
-        // Count from the start of the burst: it ends with a request, so it has slightly more requests than its length
-        // implies.
-        long skippedRequests =
-                Math.max(0, arrivalsBy(estimatedUntil) - arrivalsBy(burstStart) - burst.size() - estimatedRequests);
-        estimatedRequests += skippedRequests;
-
-        // Over the whole pause, copy each request of the burst about once, but make at least one copy per count
-        // interval.
-        long burstShare = (long) Math.ceil((double) burst.size() * span.toNanos() / pauseLength.toNanos());
-        long estimateCount = Math.min(skippedRequests, Math.max(burstShare, span.dividedBy(Clients.COUNT_INTERVAL)));
-        var estimates = new ArrayList<MeasuredRequest>();
-        for (long i = 0; i < estimateCount; i++) {
-            long weight = (i + 1) * skippedRequests / estimateCount - i * skippedRequests / estimateCount;
-            var arrival = from.plus(span.multipliedBy(i).dividedBy(estimateCount));
-            var sample = burst.get(nextSampleIndex++ % burst.size());
-            estimates.add(sample.weightedCopy(weight, arrival, sample.latency()));
-        }
-        return estimates;
+        return pause == null ? List.of() : pause.takeEstimates();
     }
 
     /** Returns the number of requests that the workload's rate schedules from its start until the given time. */
     private long arrivalsBy(Duration time) {
         return Math.round(workload.rate().requestsBy(time.minus(start)));
+    }
+
+    /** One pause, and the part of it for which estimates have been taken. */
+    private final class Pause {
+        private final Duration startedAt;
+        private final Duration plannedLength;
+        private Duration estimatedUntil;
+        private long estimatedRequests;
+        private int nextSampleIndex;
+
+        Pause(Duration startedAt, Duration plannedLength) {
+            this.startedAt = startedAt;
+            this.plannedLength = plannedLength;
+            this.estimatedUntil = startedAt;
+        }
+
+        List<MeasuredRequest> takeEstimates() {
+            var from = estimatedUntil;
+            estimatedUntil = ring.now();
+            var span = estimatedUntil.minus(from);
+            // Count from the start of the burst: it ends with a request, so it has slightly more requests than its
+            // length implies.
+            long skippedRequests =
+                    Math.max(0, arrivalsBy(estimatedUntil) - arrivalsBy(burstStart) - burst.size() - estimatedRequests);
+            estimatedRequests += skippedRequests;
+
+            // Over the whole pause, copy each request of the burst about once, but make at least one copy per count
+            // interval.
+            long burstShare = (long) Math.ceil((double) burst.size() * span.toNanos() / plannedLength.toNanos());
+            long estimateCount =
+                    Math.min(skippedRequests, Math.max(burstShare, span.dividedBy(Clients.COUNT_INTERVAL)));
+            var estimates = new ArrayList<MeasuredRequest>();
+            for (long i = 0; i < estimateCount; i++) {
+                long weight = (i + 1) * skippedRequests / estimateCount - i * skippedRequests / estimateCount;
+                var arrival = from.plus(span.multipliedBy(i).dividedBy(estimateCount));
+                var sample = burst.get(nextSampleIndex++ % burst.size());
+                estimates.add(sample.weightedCopy(weight, arrival, sample.latency()));
+            }
+            return estimates;
+        }
     }
 }

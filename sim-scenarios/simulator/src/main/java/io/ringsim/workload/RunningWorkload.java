@@ -31,19 +31,26 @@ public final class RunningWorkload {
     private final TableRequests table;
     private final Randomness random;
     private final List<PartitionId> partitions = new ArrayList<>();
+
+    // The record of the requests.
     private final Map<Long, Attempt> openAttempts = new TreeMap<>();
-    private final List<Attempt> attempts = new ArrayList<>();
+    private final List<Attempt> endedAttempts = new ArrayList<>();
     private final List<MeasuredRequest> requests = new ArrayList<>();
     private final List<String> unreadKeys = new ArrayList<>();
     private final Staleness staleness = new Staleness();
+    private long successCount;
+
+    /** The number of requests that have ended, without the final reads and the estimates. */
+    private long completedCount;
+
     private Optional<String> datacenter;
     private RequestObserver observer = RequestObserver.NONE;
     private Consumer<Clients.Event> listener = event -> {};
     private @Nullable ActorRef<Clients.Command> actor;
-    private Optional<Duration> finishedAt = Optional.empty();
     private Optional<RequestSampling> sampling = Optional.empty();
-    private long completedCount;
-    private long successCount;
+
+    // The progress of the clients towards their end.
+    private Optional<Duration> finishedAt = Optional.empty();
     private boolean isAtLimit;
     private boolean isStopped;
     private boolean isDone;
@@ -127,11 +134,9 @@ public final class RunningWorkload {
         return sampling;
     }
 
-    /** Records and returns the estimates for the requests that have been left out since the previous call. */
-    List<MeasuredRequest> recordEstimates() {
-        var estimates = sampling.map(RequestSampling::takeEstimates).orElse(List.of());
+    /** Records the estimates for requests that the sampling has left out. */
+    void onEstimated(List<MeasuredRequest> estimates) {
         requests.addAll(estimates);
-        return estimates;
     }
 
     Staleness staleness() {
@@ -154,7 +159,11 @@ public final class RunningWorkload {
         tell(Clients.Finish.INSTANCE);
     }
 
-    /** Returns the time of the first call of {@link #finish}. */
+    /**
+     * Returns the time of the first call of {@link #finish}.
+     *
+     * @throws java.util.NoSuchElementException if there has been no such call
+     */
     public Duration finishedAt() {
         return finishedAt.orElseThrow();
     }
@@ -189,7 +198,7 @@ public final class RunningWorkload {
 
     /** Returns a snapshot of all requests and responses so far. */
     public History history() {
-        var allAttempts = new ArrayList<>(attempts);
+        var allAttempts = new ArrayList<>(endedAttempts);
         allAttempts.addAll(openAttempts.values());
         var keys = table.keys().stream().map(DataLocation::nameOf).toList();
         return new History(workload, requests, keys, allAttempts, unreadKeys);
@@ -233,7 +242,7 @@ public final class RunningWorkload {
 
     void onAttemptEnded(Attempt attempt) {
         openAttempts.remove(attempt.request().number());
-        attempts.add(attempt);
+        endedAttempts.add(attempt);
     }
 
     void onRequestCompleted(MeasuredRequest request, boolean isFinalRead) {
