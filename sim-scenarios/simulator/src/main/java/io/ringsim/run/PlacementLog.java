@@ -12,19 +12,16 @@ import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.run.RingPlacement.ReplicaSet;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.SizedData;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  * just the work that the flags ask for. Not thread-safe.
  */
 final class PlacementLog {
-    /** The nodes that replicate one or more ranges of a keyspace, and the replication factor of that keyspace. */
-    private record ReplicaSet(Keyspace keyspace, List<NodeId> nodes, int factor, List<TokenRange> ranges) {}
-
     private final RingInspector ring;
     private final Gauges gauges;
     private final boolean hasWrites;
@@ -49,8 +43,11 @@ final class PlacementLog {
     private final RingBalance balance;
 
     private final SortedSet<NodeId> downMembers = new TreeSet<>();
+
+    // The causes of all missing copies so far.
     private final SortedSet<NodeId> nodesEverDown = new TreeSet<>();
     private final SortedSet<NodeId> nodesEverWithoutData = new TreeSet<>();
+    private final SortedSet<NodeId> nodesEverWithoutWrites = new TreeSet<>();
     private boolean hadTooFewNodes;
 
     /**
@@ -59,14 +56,8 @@ final class PlacementLog {
      */
     private @Nullable NodeInspector referenceNode;
 
-    private @Nullable TokenRing members;
-    private List<Keyspace> keyspaces = List.of();
-
-    /** The replica sets to which each node belongs. {@link #replicaSetsOf} fills this cache on first use. */
-    private final Map<NodeId, List<ReplicaSet>> replicaSetsByNode = new HashMap<>();
-
-    /** The number of nodes that the ring lacks for the replication factor of its most demanding keyspace. */
-    private int nodeShortage;
+    /** The placement in the view of the reference node; null until a node has served. */
+    private @Nullable RingPlacement placement;
 
     /** Whether an operation has skipped or failed to stream data. Until that happens, the disks need not be read. */
     private boolean mayLackData;
@@ -82,8 +73,6 @@ final class PlacementLog {
 
     /** The replicas in each set that have missed writes of the declared traffic. */
     private final IdentityHashMap<ReplicaSet, List<NodeId>> replicasWithoutWrites = new IdentityHashMap<>();
-
-    private final SortedSet<NodeId> nodesEverWithoutWrites = new TreeSet<>();
 
     /** Whether ranges may have moved, so that any node can lack writes. */
     private boolean mustCheckWritesOfAllNodes;
@@ -145,36 +134,23 @@ final class PlacementLog {
         var state = Optional.ofNullable(referenceNode).flatMap(ring::peekState);
         state.ifPresent(
                 nodeState -> maybeUpdatePlacement(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
-        if (mustReadDisks && members != null) {
+        if (mustReadDisks && placement != null) {
             mustReadDisks = false;
-            findReplicasWithoutData(members);
+            findReplicasWithoutData(placement.tokenRing());
         }
         maybeCheckWritesOfAllNodes();
         sampleMissingReplicas();
     }
 
-    private void maybeUpdatePlacement(TokenRing tokenRing, List<Keyspace> currentKeyspaces) {
-        if (tokenRing.equals(members) && currentKeyspaces.equals(keyspaces)) {
+    private void maybeUpdatePlacement(TokenRing tokenRing, List<Keyspace> keyspaces) {
+        if (placement != null && placement.isFor(tokenRing, keyspaces)) {
             return;
         }
-        members = tokenRing;
-        keyspaces = currentKeyspaces;
-        replicaSetsByNode.clear();
+        placement = new RingPlacement(tokenRing, keyspaces);
         mustCheckWritesOfAllNodes = true;
         mustReadDisks |= mayLackData;
-
-        nodeShortage = 0;
-        var ownershipByKeyspace = new LinkedHashMap<String, Map<NodeId, Double>>();
-        for (var keyspace : keyspaces) {
-            var ownership = tokenRing.ownership(keyspace.replication());
-            double copies =
-                    ownership.values().stream().mapToDouble(share -> share).sum();
-            nodeShortage = Math.max(
-                    nodeShortage, keyspace.replication().replicationFactor(tokenRing) - (int) Math.round(copies));
-            ownershipByKeyspace.put(keyspace.name(), ownership);
-        }
-        balance.sample(tokenRing, ownershipByKeyspace);
-        hadTooFewNodes |= nodeShortage > 0;
+        hadTooFewNodes |= placement.nodeShortage() > 0;
+        balance.sample(tokenRing, placement.ownershipByKeyspace());
     }
 
     private void findReplicasWithoutData(TokenRing tokenRing) {
@@ -194,9 +170,9 @@ final class PlacementLog {
     }
 
     private boolean lacksData(NodeId node, ReplicaSet set, TokenRing tokenRing) {
-        for (var table : ring.design().tablesOf(set.keyspace.name())) {
-            var locator = new DataLocator(ring, tokenRing, set.keyspace.replication(), table);
-            if (!ring.design().isEmpty(table) && locator.lacksData(node, Coverage.of(set.ranges))) {
+        for (var table : ring.design().tablesOf(set.keyspace().name())) {
+            var locator = new DataLocator(ring, tokenRing, set.keyspace().replication(), table);
+            if (!ring.design().isEmpty(table) && locator.lacksData(node, Coverage.of(set.ranges()))) {
                 return true;
             }
         }
@@ -223,7 +199,7 @@ final class PlacementLog {
                 || nodesEverWithoutWrites.contains(node.id())
                 || ring.traffic().hasMissedWrites(node.id());
         if (hasWrites && mayLackWrites && node.isServing()) {
-            for (var keyspace : keyspaces) {
+            for (var keyspace : keyspaces()) {
                 writesMissedBy(node.id(), keyspace, /* includesHinted= */ true)
                         .forEach(data -> recordMissedWrites(node.id(), keyspace, data));
             }
@@ -233,8 +209,8 @@ final class PlacementLog {
     private void recordMissedWrites(NodeId node, Keyspace keyspace, SizedData missed) {
         nodesEverWithoutWrites.add(node);
         for (var set : replicaSetsOf(node)) {
-            if (set.keyspace.equals(keyspace)
-                    && missed.within(Coverage.of(set.ranges)).bytes() > 0) {
+            if (set.keyspace().equals(keyspace)
+                    && missed.within(Coverage.of(set.ranges())).bytes() > 0) {
                 replicasWithoutWrites
                         .computeIfAbsent(set, any -> new ArrayList<>())
                         .add(node);
@@ -244,8 +220,8 @@ final class PlacementLog {
 
     private List<SizedData> writesMissedBy(NodeId node, Keyspace keyspace, boolean includesHinted) {
         var owned = replicaSetsOf(node).stream()
-                .filter(set -> set.keyspace.equals(keyspace))
-                .flatMap(set -> set.ranges.stream());
+                .filter(set -> set.keyspace().equals(keyspace))
+                .flatMap(set -> set.ranges().stream());
         return ring.traffic().writesMissedBy(node, keyspace.name(), Coverage.of(owned.toList()), includesHinted);
     }
 
@@ -253,7 +229,7 @@ final class PlacementLog {
     List<Warning> repairWarnings() {
         var warnings = new ArrayList<Warning>();
         for (var node : nodesEverWithoutWrites) {
-            long bytes = keyspaces.stream()
+            long bytes = keyspaces().stream()
                     .flatMap(keyspace -> writesMissedBy(node, keyspace, /* includesHinted= */ false).stream())
                     .mapToLong(SizedData::bytes)
                     .sum();
@@ -267,7 +243,7 @@ final class PlacementLog {
     }
 
     private void sampleMissingReplicas() {
-        int maxMissingCopies = nodeShortage;
+        int maxMissingCopies = placement == null ? 0 : placement.nodeShortage();
         for (var set : replicasWithoutWrites.keySet()) {
             maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
         }
@@ -287,41 +263,22 @@ final class PlacementLog {
         var withoutData = replicasWithoutData.getOrDefault(set, List.of());
         var withoutWrites = replicasWithoutWrites.getOrDefault(set, List.of());
         int liveCopies = 0;
-        for (var node : set.nodes) {
+        for (var node : set.nodes()) {
             boolean isMissing =
                     downMembers.contains(node) || withoutData.contains(node) || withoutWrites.contains(node);
             if (!isMissing) {
                 liveCopies++;
             }
         }
-        return set.factor - liveCopies;
+        return set.factor() - liveCopies;
     }
 
     private List<ReplicaSet> replicaSetsOf(NodeId node) {
-        if (replicaSetsByNode.isEmpty() && members != null) {
-            for (var keyspace : keyspaces) {
-                indexReplicaSets(keyspace, members);
-            }
-        }
-        return replicaSetsByNode.getOrDefault(node, List.of());
+        return placement == null ? List.of() : placement.replicaSetsOf(node);
     }
 
-    /** Groups the ranges of a keyspace by their replicas, and files each group under each of its nodes. */
-    private void indexReplicaSets(Keyspace keyspace, TokenRing tokenRing) {
-        int factor = keyspace.replication().replicationFactor(tokenRing);
-        var sets = new LinkedHashMap<List<NodeId>, ReplicaSet>();
-        keyspace.replication().replicas(tokenRing).forEach((range, nodes) -> {
-            var set = sets.computeIfAbsent(nodes, any -> new ReplicaSet(keyspace, nodes, factor, new ArrayList<>()));
-            set.ranges.add(range);
-        });
-
-        for (var set : sets.values()) {
-            for (var replica : set.nodes) {
-                replicaSetsByNode
-                        .computeIfAbsent(replica, any -> new ArrayList<>())
-                        .add(set);
-            }
-        }
+    private List<Keyspace> keyspaces() {
+        return placement == null ? List.of() : placement.keyspaces();
     }
 
     /** Returns why copies were missing, or empty if none ever was. */
