@@ -3,9 +3,7 @@ package io.ringsim.process;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.HintSettings;
-import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.data.TableId;
-import io.ringsim.hardware.NodeResource;
 import io.ringsim.node.Node;
 import io.ringsim.process.TopologyTracker.Topology;
 import io.ringsim.ring.NodeId;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,25 +95,16 @@ public final class BackgroundTraffic {
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
     private final Map<TableId, Map<NodeId, CompactionBacklog>> backlogs = new HashMap<>();
     private final Map<TableId, TableWrites> writes = new LinkedHashMap<>();
+    private final Map<TableId, TrafficRouter> routers = new HashMap<>();
+    private final List<Runnable> observers = new ArrayList<>();
 
+    private QueueFeedback feedback = QueueFeedback.INITIAL;
     private Optional<Topology> routedTopology = Optional.empty();
     private Optional<FilledDisk> failure = Optional.empty();
     private double requestRate;
 
     /** The sum of the {@link TrafficShares#commonRate} of all tables. */
     private double commonRate;
-
-    private final Map<TableId, TrafficRouter> routers = new HashMap<>();
-    private final List<Runnable> observers = new ArrayList<>();
-
-    /** The share of its writes that each overloaded node sheds. */
-    private Map<NodeId, Double> shedShares = new TreeMap<>();
-
-    /** The share of its {@link TrafficShares.Share#spareReads} that each node receives. */
-    private Map<NodeId, Double> retryShares = new TreeMap<>();
-
-    /** The time for which all queues stay about as long as at the last update. */
-    private double stableSeconds;
 
     /** The second from which writes cause load but no longer change any data; see {@link #freezeData}. */
     private long frozenAtSecond = Long.MAX_VALUE;
@@ -191,7 +179,7 @@ public final class BackgroundTraffic {
 
     /** Returns whether the queue of a resource is growing or draining. */
     public boolean hasChangingQueue() {
-        return Double.isFinite(stableSeconds);
+        return Double.isFinite(feedback.stableSeconds());
     }
 
     /** Keeps the load, but lets no later write, hint or expiry change the data on the disks. */
@@ -285,7 +273,7 @@ public final class BackgroundTraffic {
         if (isActive()) {
             ring.network().observe(tracker);
             ring.disks().sized().setFlush(this::flush);
-            startedAtNanos = now() + 1;
+            startedAtNanos = clockNanos() + 1;
             scheduleUpdate(/* second= */ 0);
         }
     }
@@ -329,8 +317,7 @@ public final class BackgroundTraffic {
         work.forEach(this::compactAndApplyLoad);
 
         routedTopology.ifPresent(tracker::updateSlowNodes);
-        updateSheddingAndStability();
-        updateRetryShares(work);
+        updateFeedback(work);
         scheduleUpdate(appliedSeconds + secondsToSkip());
         observers.forEach(Runnable::run);
     }
@@ -359,51 +346,19 @@ public final class BackgroundTraffic {
         routedTopology = topology;
     }
 
-    /** Derives {@link #shedShares} and {@link #stableSeconds} from the queues of all resources. */
-    private void updateSheddingAndStability() {
-        var shedding = new TreeMap<NodeId, Double>();
-        stableSeconds = Double.POSITIVE_INFINITY;
-        for (var node : ring.nodes()) {
-            for (var resource : NodeResource.values()) {
-                var delay = node.queueDelay(resource);
-                stableSeconds = Math.min(stableSeconds, delay.stableSeconds());
-                if (delay.shedShare() > 0 && resource != NodeResource.NETWORK_OUT) {
-                    shedding.merge(node.id(), delay.shedShare(), Math::max);
-                }
-            }
-        }
-        if (!shedding.keySet().equals(shedShares.keySet())) {
+    private void updateFeedback(Map<RunningNode, NodeWork> work) {
+        var next = feedback.next(ring, work);
+        if (!next.shedsOnSameNodesAs(feedback)) {
             writes.values().forEach(TableWrites::onRoutingChanged);
         }
-        shedShares = shedding;
-    }
-
-    /** Estimates the speculative retries of the next update. If they change, the queues no longer count as stable. */
-    private void updateRetryShares(Map<RunningNode, NodeWork> work) {
-        var datacenters = new TreeMap<String, List<SpeculativeLoad.Replica>>();
-        work.forEach((node, nodeWork) -> {
-            if (nodeWork.isReadReplica()) {
-                datacenters
-                        .computeIfAbsent(node.location().datacenter(), any -> new ArrayList<>())
-                        .add(nodeWork.asReplica(retryShares.getOrDefault(node.id(), 0.0)));
-            }
-        });
-        var requests = settings.requests();
-        var next = new TreeMap<NodeId, Double>();
-        if (requests.routing().speculation() != ReadRouting.Speculation.NONE) {
-            for (var replicas : datacenters.values()) {
-                next.putAll(SpeculativeLoad.estimateRetryShares(
-                        replicas, requests.routing().speculativeRetry(), requests.readRequestTimeout()));
-            }
-        }
-        stableSeconds = next.equals(retryShares) ? stableSeconds : 0;
-        retryShares = next;
+        feedback = next;
     }
 
     private void scheduleUpdate(long second) {
         nextUpdateSecond = second;
-        nextUpdate =
-                ring.simulation().events().schedule(startedAtNanos + second * NANOS_PER_SECOND - now(), this::update);
+        nextUpdate = ring.simulation()
+                .events()
+                .schedule(startedAtNanos + second * NANOS_PER_SECOND - clockNanos(), this::update);
     }
 
     /** Returns the number of seconds after the applied ones in which the load stays the same, so they need no update. */
@@ -415,7 +370,7 @@ public final class BackgroundTraffic {
         long untilNextStage = stageEnds(appliedSeconds - 1).min().orElse(Long.MAX_VALUE) - appliedSeconds;
         long skippedSeconds =
                 Math.min(Math.min(skippedSecondsMax, steadySeconds / UPDATES_PER_STEADY_STATE), untilNextStage);
-        skippedSeconds = Math.min(skippedSeconds, (long) stableSeconds);
+        skippedSeconds = Math.min(skippedSeconds, (long) feedback.stableSeconds());
         for (var node : ring.nodes()) {
             skippedSeconds =
                     Math.min(skippedSeconds, (long) compactionOf(node.id()).holdSeconds());
@@ -450,10 +405,8 @@ public final class BackgroundTraffic {
 
     /** Applies the skipped seconds that have begun, with the routing and the compaction limits of the last update. */
     private void catchUp() {
-        long skippedSeconds = Math.min(
-                        nextUpdateSecond,
-                        Math.floorDiv(now() - startedAtNanos + NANOS_PER_SECOND - 1, NANOS_PER_SECOND))
-                - appliedSeconds;
+        long begunSeconds = Math.floorDiv(clockNanos() - startedAtNanos + NANOS_PER_SECOND - 1, NANOS_PER_SECOND);
+        long skippedSeconds = Math.min(nextUpdateSecond, begunSeconds) - appliedSeconds;
         if (skippedSeconds > 0) {
             appliedSeconds += skippedSeconds;
             advanceTables(skippedSeconds)
@@ -474,7 +427,7 @@ public final class BackgroundTraffic {
         }
 
         boolean wasDelivering = hints.isDelivering();
-        var period = hints.beginPeriod(routedTopology.get(), periodSeconds, shedShares);
+        var period = hints.beginPeriod(routedTopology.get(), periodSeconds, feedback.shedShares());
         for (var table : tables) {
             var hintRates = isFrozen()
                     ? hints.frozenDeliveryRates(period, writesOf(table), appliedSeconds - frozenAtSecond)
@@ -492,7 +445,7 @@ public final class BackgroundTraffic {
         return work;
     }
 
-    private long now() {
+    private long clockNanos() {
         return ring.simulation().clock().nanos();
     }
 
@@ -552,7 +505,7 @@ public final class BackgroundTraffic {
                         node.id(), any -> new CompactionBacklog(table.shape().compaction(), settings.engine()));
         backlog.setStreamedOverlap(node.sizedDisk().backlog(table.id()).overlap());
 
-        work.addReads(table, share, retryShares.getOrDefault(node.id(), 0.0), backlog.sstablesPerRead());
+        work.addReads(table, share, feedback.retryShareOf(node.id()), backlog.sstablesPerRead());
         work.addWrites(table, share.writes + hintRate, backlog, periodSeconds);
         work.addSharedRequests(Math.min(sharesOf(table).commonRate(), share.reads + share.writes));
         work.addSentRows(table, share.rowsSent);
@@ -561,7 +514,7 @@ public final class BackgroundTraffic {
 
     /** Runs a node's compaction for one second, and sets the background load of its resources. */
     private void compactAndApplyLoad(RunningNode node, NodeWork work) {
-        long now = now();
+        long now = clockNanos();
         double availableRate = work.compactionLimit(now);
         double limit = TopologyTracker.roleOf(node) == NodeRole.STOPPED ? 0 : availableRate;
         double rate = work.compact(limit);
