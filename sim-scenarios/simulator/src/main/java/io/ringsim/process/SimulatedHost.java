@@ -29,12 +29,10 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.node.Subsystems;
-import io.ringsim.operation.Join;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.LocalStore;
@@ -72,14 +70,8 @@ public final class SimulatedHost implements HostDisks {
     private final WholeHosts hosts;
 
     private final List<RunningNode> nodes;
-    private final HostSettings.Joining joining;
+    private final JoinConfig joinConfig;
     private final Randomness random;
-
-    /**
-     * For each node of a new host, the dead node that it replaces. The host is configured once for all its nodes, so it
-     * needs this before each node has received its own request.
-     */
-    private final SortedMap<NodeId, NodeId> replacements;
 
     /** The commands for each node that the process has not spawned yet. */
     private final SortedMap<NodeId, List<Node.Command>> earlyCommands = new TreeMap<>();
@@ -89,9 +81,6 @@ public final class SimulatedHost implements HostDisks {
 
     /** The requests to join that wait for the outcome of an attempt. */
     private final List<Node.Operate> pendingJoins = new ArrayList<>();
-
-    /** The request for which the host is configured. */
-    private Optional<Request> joinRequest = Optional.empty();
 
     private final WrongDirectories wrongDirectories;
 
@@ -125,8 +114,7 @@ public final class SimulatedHost implements HostDisks {
         this.hosts = hosts;
         this.address = address;
         this.nodes = nodes;
-        this.joining = joining;
-        this.replacements = replacements;
+        this.joinConfig = new JoinConfig(nodes, joining, replacements);
         this.random = simulation.randomness().fork("host " + address);
         this.wrongDirectories = new WrongDirectories(this, ring, random.fork("directories"));
     }
@@ -189,11 +177,11 @@ public final class SimulatedHost implements HostDisks {
         refusal = Optional.empty();
         node.setOpenToClients(false);
         launchSoon();
-        var subscribers = new ArrayList<Node.Command>();
-        watches.put(node.id(), subscribers);
+        var nodeWatches = new ArrayList<Node.Command>();
+        watches.put(node.id(), nodeWatches);
         return Behaviors.receiveMessage(command -> {
             if (command instanceof Node.Watch) {
-                subscribers.add(command);
+                nodeWatches.add(command);
             }
             if (command instanceof Node.Operate operate && isFirstJoin(node, operate.request())) {
                 onJoinRequested(operate);
@@ -225,7 +213,7 @@ public final class SimulatedHost implements HostDisks {
      */
     private void onJoinRequested(Node.Operate operate) {
         pendingJoins.add(operate);
-        joinRequest = Optional.of(operate.request());
+        joinConfig.setRequest(operate.request());
         if (nodes.stream().allMatch(node -> node.mode() == Mode.STARTING) && hasOutdatedSettings()) {
             halt(Shutdown.KILL);
         }
@@ -234,50 +222,8 @@ public final class SimulatedHost implements HostDisks {
 
     private boolean hasOutdatedSettings() {
         return liveProcess()
-                .filter(running -> !running.settings.equals(withJoinSettings(running.settings)))
+                .filter(running -> !running.settings.equals(joinConfig.applyTo(running.settings)))
                 .isPresent();
-    }
-
-    /** Returns the dead node that one of the host's nodes is to replace, or empty if the host does not replace any. */
-    private Optional<NodeId> nodeReplacedBy(NodeId node) {
-        if (joinRequest.isEmpty()) {
-            return Optional.empty();
-        }
-        var request = joinRequest.get();
-        return request.deadNode()
-                .map(dead -> dead.equals(request.node()) ? node : replacements.getOrDefault(node, dead));
-    }
-
-    /** Returns the settings with the tokens, the location and the way of joining that this host needs. */
-    private HostSettings withJoinSettings(HostSettings configured) {
-        var tokens = new TreeMap<NodeId, List<Token>>();
-        var replaced = new TreeMap<NodeId, NodeId>();
-        for (var node : nodes) {
-            var dead = nodeReplacedBy(node.id());
-            dead.ifPresent(other -> replaced.put(node.id(), other));
-            tokens.put(node.id(), dead.isPresent() ? List.of() : node.tokens());
-        }
-
-        boolean autoBootstrap = joinRequest.filter(Join.class::isInstance).isEmpty();
-        return new HostSettings(
-                configured.ring(),
-                nodes.get(0).location(),
-                configured.locations(),
-                configured.directory(),
-                tokens,
-                new HostSettings.Joining(
-                        autoBootstrap,
-                        joining.seed() || configured.joining().seed(),
-                        joining.tokens(),
-                        joining.allocateFor(),
-                        configured.joining().retry(),
-                        replaced,
-                        joining.initialHosts()),
-                configured.tuning(),
-                configured.channels(),
-                configured.warnings(),
-                configured.clients(),
-                configured.role());
     }
 
     private void launchSoon() {
@@ -288,7 +234,7 @@ public final class SimulatedHost implements HostDisks {
         if (!shouldRun || isPaused || process.isPresent()) {
             return;
         }
-        if (joinRequest.isEmpty() && !hosts.startsWithoutJoinRequest(nodes.get(0))) {
+        if (!joinConfig.hasRequest() && !hosts.startsWithoutJoinRequest(nodes.get(0))) {
             return;
         }
 
@@ -356,7 +302,7 @@ public final class SimulatedHost implements HostDisks {
     void erase() {
         halt(Shutdown.KILL);
         hostDisk = SimulatedDisk.empty();
-        joinRequest = Optional.empty();
+        joinConfig.clearRequest();
     }
 
     Runnable pause() {
@@ -425,7 +371,7 @@ public final class SimulatedHost implements HostDisks {
         private boolean hasJustJoined;
 
         private Incarnation(HostConfig config) {
-            this.settings = withJoinSettings(config.settings());
+            this.settings = joinConfig.applyTo(config.settings());
             this.akkaConfig = config.akka();
         }
 
