@@ -28,6 +28,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.process.PendingRequest;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
+import io.ringsim.process.StartOptions;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -55,7 +56,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -119,8 +119,7 @@ public final class SimulatedTarget implements Target {
                 withRows(initialRing.design()),
                 initialRing.settings(),
                 SimulationSettings.defaults().seed(seed),
-                initialRing.hostLayout(scenario),
-                UnaryOperator.identity(),
+                StartOptions.of(initialRing.hostLayout(scenario)),
                 any -> {});
         String omittedTablesNote = initialRing.design().tables().isEmpty()
                 ? ""

@@ -40,7 +40,7 @@ public final class NodeProbes {
     private final SortedMap<NodeId, ResourceHolders> holders = new TreeMap<>();
 
     /** The state of each node whose process has loaded it. */
-    final SortedMap<NodeId, Supplier<Node.State>> states = new TreeMap<>();
+    private final SortedMap<NodeId, Supplier<Node.State>> states = new TreeMap<>();
 
     /** The observers of the stream sessions of all nodes. */
     private final List<Consumer<SessionStep>> sessionObservers = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class NodeProbes {
     private Optional<Consumer<Duration>> pendingInspection = Optional.empty();
 
     /** The observers of all nodes' states, which receive the node whose state has changed. */
-    final List<Consumer<NodeId>> stateObservers = new ArrayList<>();
+    private final List<Consumer<NodeId>> stateObservers = new ArrayList<>();
 
     NodeProbes(RunningRing ring) {
         this.ring = ring;
@@ -63,6 +63,14 @@ public final class NodeProbes {
     void expose(NodeId node, ExposedState state) {
         states.put(node, state);
         state.onChange(() -> stateObservers.forEach(observer -> observer.accept(node)));
+    }
+
+    Optional<Node.State> stateOf(NodeId node) {
+        return Optional.ofNullable(states.get(node)).map(Supplier::get);
+    }
+
+    void observeStateChanges(Consumer<NodeId> observer) {
+        stateObservers.add(observer);
     }
 
     ActorRef<RangeStreamer.Command> spawnStreamer(ActorContext<?> node, Streamer.Setup setup) {

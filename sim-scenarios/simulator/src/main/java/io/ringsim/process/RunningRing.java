@@ -22,7 +22,6 @@ import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.node.Subsystems;
 import io.ringsim.operation.Operation.Checkpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -48,13 +47,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
@@ -62,10 +59,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * The processes of a ring in one deterministic simulation: real node actors and subsystems on a simulated network and
@@ -85,6 +79,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     private final RingDesign design;
     private final RingSettings settings;
+    private final StartOptions options;
     private final Simulation simulation;
     private final SimulatedNetwork network;
     private final ActorSystem<Guardian.Command> system;
@@ -112,14 +107,12 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     /** The samplers of request CPU times. Nodes with the same distribution share one. */
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
 
-    // The hooks and options that a run may set before the ring starts.
+    // The hooks of the run that owns the ring.
     private BiFunction<NodeId, Location, RingSettings> nodeSettingsSource;
     private Consumer<RunningNode> onNodeAdded = node -> {};
     private Consumer<NodeInspector> workObserver = node -> {};
-    private IntConsumer onMembersStarted = count -> {};
     private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
-    private Set<Shortcut> shortcuts = EnumSet.of(Shortcut.LARGE_STEPS);
-    private List<NodeId> nonVoters = List.of();
+    private Optional<DiskObserver> diskObserver = Optional.empty();
 
     /** The number of helper actors so far, which makes their names unique. */
     private int helperCount;
@@ -127,16 +120,11 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     /** The time of the simulation at which {@link #now} is zero. */
     private Duration timeZero = Duration.ZERO;
 
-    private Optional<DiskObserver> diskObserver = Optional.empty();
-
     private RunningRing(
-            RingDesign design,
-            RingSettings settings,
-            SimulationSettings simulationSettings,
-            HostLayout layout,
-            UnaryOperator<Subsystems> subsystems) {
+            RingDesign design, RingSettings settings, SimulationSettings simulationSettings, StartOptions options) {
         this.design = design;
         this.settings = settings;
+        this.options = options;
         this.seed = simulationSettings.seed();
         this.simulation = Simulation.with(simulationSettings.strict(simulationSettings.strict() || hasHosts()));
         simulation.runOnDriverThread();
@@ -145,7 +133,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
         this.pacer = new StreamPacer(this);
         this.disks = new NodeDisks(design, this::settingsOf, storesRows(), simulation, TableLayout.variantOf(seed));
-        this.deployment = hasHosts() ? new WholeHosts(this, layout, subsystems) : new SharedSystem(this, subsystems);
+        this.deployment = hasHosts()
+                ? new WholeHosts(this, options.layout(), options.subsystems())
+                : new SharedSystem(this, options.subsystems());
         this.system = simulation.start(
                 "ringsim",
                 Guardian.create(this::onNodeEvent, processes::onNotStarted),
@@ -168,7 +158,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * @throws IllegalStateException if the members do not come up
      */
     public static RunningRing start(RingDesign design, RingSettings settings, SimulationSettings simulationSettings) {
-        return start(design, settings, simulationSettings, HostLayout.DEFAULTS, UnaryOperator.identity(), ring -> {});
+        return start(design, settings, simulationSettings, StartOptions.of(HostLayout.DEFAULTS), ring -> {});
     }
 
     /**
@@ -176,8 +166,6 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      *
      * @param design the members and their data
      * @param simulationSettings the seed and the limits
-     * @param layout the hosts, if the membership has whole hosts
-     * @param subsystems decorates the subsystems of all nodes
      * @param beforeStart receives the ring before it has nodes
      * @return the running ring, which the caller must close
      */
@@ -185,10 +173,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
             RingDesign design,
             RingSettings settings,
             SimulationSettings simulationSettings,
-            HostLayout layout,
-            UnaryOperator<Subsystems> subsystems,
+            StartOptions options,
             Consumer<RunningRing> beforeStart) {
-        var ring = new RunningRing(design, settings, simulationSettings.policy(settings.policy()), layout, subsystems);
+        var ring = new RunningRing(design, settings, simulationSettings.policy(settings.policy()), options);
         try {
             beforeStart.accept(ring);
             ring.probes.runIgnoringFollowUpFailures(ring.deployment::startMembers);
@@ -198,15 +185,6 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         }
         ring.traffic.start();
         return ring;
-    }
-
-    /**
-     * Reports the number of initial members that have been started so far. Call this before the ring starts.
-     *
-     * @param observer may throw {@link CancellationException} to abandon the ring
-     */
-    public void observeStart(IntConsumer observer) {
-        onMembersStarted = observer;
     }
 
     /** Sets the observer that is called before a node takes on new work, or a stream or compaction changes its rate. */
@@ -219,7 +197,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     void onMemberStarted() {
-        onMembersStarted.accept(nodes.size());
+        options.onMembersStarted().accept(nodes.size());
     }
 
     @Override
@@ -378,50 +356,36 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     /**
-     * Gives nodes their own hardware. Call this before the ring starts.
+     * Gives nodes their own hardware.
      *
      * @param hardware returns a node's settings, of which the costs, the storage and the bandwidths apply
      * @param links sets the links of a node that has just been placed in the network
+     * @throws IllegalStateException if the ring already has nodes
      */
     public void overrideHardware(BiFunction<NodeId, Location, RingSettings> hardware, Consumer<RunningNode> links) {
+        if (!nodes.isEmpty()) {
+            throw new IllegalStateException("the ring already has nodes; override the hardware in beforeStart");
+        }
         nodeSettingsSource = hardware;
         onNodeAdded = links;
     }
 
     /**
-     * Sets the shortcuts that may speed up the simulation. By default, only {@link Shortcut#LARGE_STEPS} is allowed. Call
-     * this before the ring starts.
-     */
-    public void useShortcuts(Set<Shortcut> allowed) {
-        shortcuts = allowed;
-        if (!usesShortcut(Shortcut.SKIP_STEADY_UPDATES)) {
-            limitIdleTick(Duration.ZERO);
-        }
-    }
-
-    /**
      * Limits the time between two evaluations of a {@link #runUntil} condition in a steady state, which otherwise grows from
-     * 100 ms to at most 30 s. A limit below 100 ms counts as 100 ms. Call this before the steady state begins.
+     * 100 ms to at most 30 s. A limit below 100 ms counts as 100 ms. An interval that is already longer stays
+     * until the steady state ends.
      */
     public void limitIdleTick(Duration limit) {
         idleTick.limitInterval(limit);
     }
 
-    /**
-     * Keeps members from voting on the first entries of the metadata log, unless no other member is left. Call this before
-     * the ring starts.
-     */
-    public void excludeFromVoters(Collection<NodeId> members) {
-        nonVoters = List.copyOf(members);
-    }
-
     boolean mayVote(NodeId member) {
-        return !nonVoters.contains(member)
-                || nonVoters.size() == design.members().size();
+        return !options.nonVoters().contains(member)
+                || options.nonVoters().size() == design.members().size();
     }
 
     boolean usesShortcut(Shortcut shortcut) {
-        return shortcuts.contains(shortcut);
+        return options.shortcuts().contains(shortcut);
     }
 
     public SteadyState steadyState() {
@@ -574,14 +538,12 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     @Override
     public Optional<Node.State> peekState(NodeInspector node) {
-        return Optional.ofNullable(probes.states.get(node.id()))
-                .filter(any -> node.isRunning())
-                .map(Supplier::get);
+        return node.isRunning() ? probes.stateOf(node.id()) : Optional.empty();
     }
 
     @Override
     public void observeStates(Consumer<Node.State> observer) {
-        probes.stateObservers.add(node -> peekState(node(node)).ifPresent(observer));
+        probes.observeStateChanges(node -> peekState(node(node)).ifPresent(observer));
     }
 
     void onProcessChanged(RunningNode node) {

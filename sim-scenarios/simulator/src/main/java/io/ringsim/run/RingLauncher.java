@@ -6,13 +6,18 @@ import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.RunningRing;
+import io.ringsim.process.StartOptions;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.setup.TokenAllocation;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -41,26 +46,35 @@ final class RingLauncher {
 
     /** Starts the initial members in a new simulation. */
     RunningRing start(UnaryOperator<Subsystems> modifySubsystems, AssertionCheck assertions) {
+        var startProgress = RunListener.SetUp.STARTING_NODES.progressCallback(
+                listener, scenario.ring().nodes().size());
+        var options = new StartOptions(
+                initialRing.hostLayout(scenario),
+                modifySubsystems,
+                scenario.model().shortcuts(),
+                nonVoters(),
+                startProgress);
         return RunningRing.start(
                 initialRing.design(),
                 initialRing.settings(),
                 SimulationSettings.defaults().seed(seed),
-                initialRing.hostLayout(scenario),
-                modifySubsystems,
+                options,
                 emptyRing -> configure(emptyRing, assertions));
+    }
+
+    private Set<NodeId> nonVoters() {
+        // With gossip, Cassandra can change its schema without a majority, for example to remove a dead datacenter.
+        // Nodes that are down from the start must therefore not count as voters.
+        boolean usesGossip = scenario.profile().operations().topologyProtocol() == TopologyProtocol.GOSSIP;
+        return usesGossip ? scenario.initiallyDownNodes() : Collections.emptySet();
     }
 
     /** Configures the ring before its first node starts. */
     private void configure(RunningRing emptyRing, AssertionCheck assertions) {
         setTokenOrigins(emptyRing);
-        emptyRing.observeStart(RunListener.SetUp.STARTING_NODES.progressCallback(
-                listener, scenario.ring().nodes().size()));
         initialRing.applyOverrides(scenario, emptyRing);
-        emptyRing.useShortcuts(scenario.model().shortcuts());
-        if (scenario.profile().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
-            // With gossip, Cassandra can change its schema without a majority, for example to remove a dead datacenter.
-            // Nodes that are down from the start must therefore not count as voters.
-            emptyRing.excludeFromVoters(scenario.initiallyDownNodes());
+        if (!scenario.model().shortcuts().contains(Shortcut.SKIP_STEADY_UPDATES)) {
+            emptyRing.limitIdleTick(Duration.ZERO);
         }
         assertions.observe(emptyRing);
         listener.beforeStart(emptyRing);
