@@ -3,7 +3,6 @@ package io.ringsim.process;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import io.ringsim.network.simulated.LinkSet;
-import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -60,8 +59,6 @@ final class NodeProcesses {
     /** Starts the process of a node, with all its nodes, when the simulation next runs. */
     void spawn(RunningNode target) {
         for (var node : target.nodesInProcess()) {
-            node.setRestartPending(false);
-            node.onModeChanged(Mode.STARTING);
             String actorName = node.beginIncarnation();
             nodesByActor.put(actorName, node.id());
             ring.guardian()

@@ -58,6 +58,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Methods that start an operation or a request return immediately; run the ring to make progress. Not thread-safe.
  */
 public final class RunningNode implements NodeInspector {
+    /** The state that begins anew with each start of the process, and remains readable after the process has ended. */
+    private static final class Incarnation {
+        private final int number;
+        private final StartupLog startupLog;
+        private boolean hasBeenNormal;
+        private boolean isOpenToClients = true;
+
+        Incarnation(int number, StartupLog startupLog) {
+            this.number = number;
+            this.startupLog = startupLog;
+        }
+    }
+
     private final RunningRing ring;
     private final NodeId id;
     private final Location location;
@@ -77,7 +90,6 @@ public final class RunningNode implements NodeInspector {
     private Duration clockAhead = Duration.ZERO;
     private Optional<Duration> clockSetAt = Optional.empty();
     private Optional<Boolean> resetBootstrapProgress = Optional.empty();
-    private int startCount;
     private boolean isRestartPending;
 
     // The node's place in the ring. After the node has left, hasJoined stays true, but isMember is false.
@@ -93,9 +105,7 @@ public final class RunningNode implements NodeInspector {
     private @Nullable ActorRef<Node.Command> process;
     private @Nullable QuietStore quietStore;
     private Mode mode = Mode.STARTING;
-    private boolean hasBeenNormal;
-    private boolean isOpenToClients = true;
-    private StartupLog startupLog = StartupLog.discarding();
+    private Incarnation incarnation = new Incarnation(/* number= */ 0, StartupLog.discarding());
 
     /** The action that resumes the process; null unless the process is paused. */
     private @Nullable Runnable resumeAction;
@@ -353,7 +363,7 @@ public final class RunningNode implements NodeInspector {
 
     /** Returns whether the node has been a member since its process started. */
     boolean hasBeenNormal() {
-        return hasBeenNormal;
+        return incarnation.hasBeenNormal;
     }
 
     /**
@@ -581,25 +591,25 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public int startCount() {
-        return startCount;
+        return incarnation.number;
     }
 
     /** Resets the state that belongs to one process, and returns the name of the new process's actor. */
     String beginIncarnation() {
-        startCount++;
-        startupLog = ring.hasHosts()
+        isRestartPending = false;
+        onModeChanged(Mode.STARTING);
+        var startupLog = ring.hasHosts()
                 ? StartupLog.discarding()
                 : StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
+        incarnation = new Incarnation(incarnation.number + 1, startupLog);
         boolean mustSettle = hasJoined && !ring.hasHosts();
         peers.reset(mustSettle);
-        isOpenToClients = true;
-        hasBeenNormal = false;
-        return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + startCount; // a valid actor name
+        return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + incarnation.number; // a valid actor name
     }
 
     /** Returns the log of the node's latest start. */
     StartupLog startupLog() {
-        return startupLog;
+        return incarnation.startupLog;
     }
 
     Launch.TokenOrigin tokenOrigin() {
@@ -608,7 +618,7 @@ public final class RunningNode implements NodeInspector {
 
     private void maybeReportClientServer(String detail) {
         if (acceptsClients()) {
-            startupLog.reportEnd(StartupLog.Step.CLIENT_SERVER, detail);
+            incarnation.startupLog.reportEnd(StartupLog.Step.CLIENT_SERVER, detail);
         }
     }
 
@@ -633,7 +643,7 @@ public final class RunningNode implements NodeInspector {
         mode = next;
         if (next == Mode.NORMAL) {
             hasJoined = true;
-            hasBeenNormal = true;
+            incarnation.hasBeenNormal = true;
             isMember = true;
             hasLostDisk = false;
             unfinishedJoin = null;
@@ -651,7 +661,7 @@ public final class RunningNode implements NodeInspector {
     }
 
     void setOpenToClients(boolean isOpen) {
-        isOpenToClients = isOpen;
+        incarnation.isOpenToClients = isOpen;
     }
 
     @Override
@@ -661,7 +671,7 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public boolean acceptsClients() {
-        return isServing() && isOpenToClients && peers.isSettled();
+        return isServing() && incarnation.isOpenToClients && peers.isSettled();
     }
 
     @Override
