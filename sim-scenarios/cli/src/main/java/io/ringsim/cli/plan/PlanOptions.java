@@ -5,28 +5,20 @@ import static io.ringsim.host.setting.SettingTable.CONSISTENT_RANGE_MOVEMENT;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
-import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.file.ScenarioReader;
-import io.ringsim.file.ScenarioWriter;
 import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
-import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.yaml.YamlText;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -179,7 +171,7 @@ final class PlanOptions {
             names = "--out",
             paramLabel = "DIR",
             description = "The parent directory of the run folder with the HTML report (default: out).")
-    private Optional<String> out = Optional.empty();
+    private Optional<String> reportParent = Optional.empty();
 
     @Option(names = "--no-report", description = "Writes no run folder.")
     private boolean omitsReport;
@@ -250,9 +242,9 @@ final class PlanOptions {
         return ringOptions.read(file, shell);
     }
 
-    /** Returns the parent directory of the run folder, or empty if no report is to be written. */
-    Optional<Path> reportDirectory() {
-        return omitsReport ? Optional.empty() : Optional.of(Path.of(out.orElse("out")));
+    /** Returns the files to write, and throws {@link BadInputException} if their options are invalid. */
+    PlanFiles files() {
+        return new PlanFiles(scenarioFile, overwrite, reportParent, omitsReport);
     }
 
     Forecast.Scope scope() {
@@ -270,34 +262,6 @@ final class PlanOptions {
     /** Returns the values of {@code --load}, one for each keyspace. */
     List<String> loads() {
         return loads;
-    }
-
-    /** Rejects invalid output options early, because the simulations can take long. */
-    void checkOutputs() {
-        Outputs.requireYaml("--output", scenarioFile);
-        if (omitsReport && out.isPresent()) {
-            throw BadInputException.in("--out", "--no-report writes no run folder", "omit one of them");
-        }
-        if (scenarioFile.equals("-")) {
-            throw BadInputException.in("--output", "standard output carries the plan", "name a file");
-        }
-        boolean outputExists = !scenarioFile.isEmpty() && Files.exists(Path.of(scenarioFile));
-        if (outputExists && !overwrite) {
-            throw BadInputException.in(
-                    scenarioFile, "the file already exists", "choose another file, or add --overwrite");
-        }
-    }
-
-    /** Writes the scenario to the file of {@code --output}, if that option is given. */
-    void maybeWriteScenario(Shell shell, Scenario scenario) {
-        if (scenarioFile.isEmpty()) {
-            return;
-        }
-        var document = ScenarioWriter.toTree(scenario);
-        // Parsing the document rejects a scenario that "ringsim run" would reject later.
-        ScenarioReader.read(document, "the scenario for " + scenarioFile, List.of(), new Problems());
-        Outputs.write(Path.of(scenarioFile), YamlText.print(document), overwrite);
-        shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + ShellWord.quote(scenarioFile));
     }
 
     /** Returns the facts that neither the ring's files nor the options supply. */

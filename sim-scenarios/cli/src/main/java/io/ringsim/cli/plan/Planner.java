@@ -20,16 +20,18 @@ import java.util.Optional;
 /** Runs a {@code plan} command: loads the ring, applies the options, simulates the change and prints the plan. */
 final class Planner {
     private final PlanOptions options;
+    private final PlanFiles files;
     private final Shell shell;
 
+    /** Rejects invalid output options at once, because the simulations can take long. */
     Planner(PlanOptions options, Shell shell) {
         this.options = options;
+        this.files = options.files();
         this.shell = shell;
     }
 
     /** Plans the one change that the factory creates for the ring in a file, and returns the exit code. */
     int plan(String file, PlanOptions.ChangeFactory factory) {
-        options.checkOutputs();
         LoadedRing loaded = options.readRing(file, shell);
         return simulateAndPrint(factory.of(loaded, options.baseScenario(loaded)), loaded);
     }
@@ -39,7 +41,6 @@ final class Planner {
      * max}, plans the largest of the factory's candidates that works.
      */
     int planOperation(String file, PlanOptions.ChangeFactory factory) {
-        options.checkOutputs();
         LoadedRing loaded = options.readRing(file, shell);
         Scenario base = options.baseScenario(loaded);
         RingOptions.requireKeyspaces(loaded);
@@ -57,13 +58,13 @@ final class Planner {
 
     /** Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict. */
     private int simulateAndPrint(Change change, LoadedRing loaded) {
-        var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), options.reportDirectory());
+        var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), files.reportDirectory());
         Forecast forecast;
         try (runner) {
             forecast = Forecast.of(options.withFreeSpace(change, loaded), loaded, options.scope(), runner);
         }
 
-        options.maybeWriteScenario(shell, forecast.change().scenario());
+        files.maybeWriteScenario(shell, forecast.change().scenario());
         var unknowns = new ArrayList<>(options.unknowns(loaded));
         forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
         var assumptions = PlanAssumptions.of(loaded, change.scenario(), options.loads());
