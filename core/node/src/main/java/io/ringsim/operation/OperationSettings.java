@@ -73,42 +73,21 @@ public record OperationSettings(
         public static final LegacyDelays DEFAULTS = new LegacyDelays(Duration.ofSeconds(90), Duration.ofSeconds(2));
     }
 
-    /**
-     * Creates settings for Cassandra 0.7 and later, without the delays of 0.6.
-     *
-     * @param balancedSources whether non-strict stream sources are balanced instead of picked by proximity
-     */
-    public OperationSettings(
-            Duration ringDelay,
-            Duration replaceDelay,
-            Duration batchlogTimeout,
-            boolean consistentRangeMovement,
-            boolean balancedSources,
-            boolean resumable) {
-        this(
-                ringDelay,
-                /* gossipSettleWait= */ Duration.ZERO,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                balancedSources ? SourcePolicies.BALANCED : SourcePolicies.NEAREST,
-                resumable,
-                Optional.empty(),
-                Optional.empty(),
-                TopologyProtocol.LOG,
-                /* quorumSources= */ true,
-                TopologyRules.RINGSIM);
-    }
-
     /** {@return the default settings} */
     public static OperationSettings defaults() {
         return new OperationSettings(
                 /* ringDelay= */ Duration.ofSeconds(30),
+                /* gossipSettleWait= */ Duration.ZERO,
                 /* replaceDelay= */ Duration.ofSeconds(60),
                 /* batchlogTimeout= */ Duration.ofSeconds(4),
                 /* consistentRangeMovement= */ true,
-                /* balancedSources= */ false,
-                /* resumable= */ true);
+                SourcePolicies.NEAREST,
+                /* resumable= */ true,
+                /* resetBootstrapProgress= */ Optional.empty(),
+                /* legacyDelays= */ Optional.empty(),
+                TopologyProtocol.LOG,
+                /* quorumSources= */ true,
+                TopologyRules.RINGSIM);
     }
 
     /** Returns the minimum time for which a joining node waits for ring information ({@code StorageService#waitForSchema}). */
@@ -152,9 +131,9 @@ public record OperationSettings(
 
     /**
      * Returns a copy that behaves like Cassandra 0.6: a node without a token splits the range of the most loaded
-     * member, and streaming is not resumable.
+     * member, the topology comes from gossip, and streaming is not resumable.
      */
-    public OperationSettings with(LegacyDelays delays) {
+    public OperationSettings asCassandra06(LegacyDelays delays) {
         return withoutResumption().withTopologyByGossip().withLegacyDelays(Optional.of(delays));
     }
 
@@ -176,7 +155,7 @@ public record OperationSettings(
 
     /** Returns whether a failed join waits for the operator to decide about its progress (CASSANDRA-17679). */
     @API(status = API.Status.INTERNAL)
-    public boolean isResumeDisabled() {
+    public boolean requiresResumeDecision() {
         return rules == TopologyRules.V5_0 && resetBootstrapProgress.isEmpty();
     }
 

@@ -63,7 +63,7 @@ public record QueueDelay(
 
     /** Returns whether new work waits so long that it is shed. */
     public boolean isFull() {
-        return backlog >= ResourceQueue.WAIT_MAX;
+        return backlog >= ResourceQueue.WAIT_MAX_NANOS;
     }
 
     /** Returns the share of the requests that a full queue sheds, from 0 to 1. */

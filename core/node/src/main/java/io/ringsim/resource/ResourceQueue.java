@@ -35,18 +35,18 @@ public final class ResourceQueue {
     private static final int SLICES_QUEUED = 4;
 
     /** The wait after which a request is shed, as Cassandra drops expired messages. This is Cassandra's longest request timeout. */
-    static final long WAIT_MAX = TimeUnit.SECONDS.toNanos(10);
+    static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The share that bulk work keeps when requests saturate the resource. */
     private static final double BULK_SHARE_MIN = 0.05;
 
     /** The shortest window of the moving averages. */
-    private static final long SMOOTHING_MIN = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long SMOOTHING_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     /** The time within which the rates of paced transfers are reallocated after an explicit request. */
-    private static final long REALLOCATION_DELAY = TimeUnit.SECONDS.toNanos(1);
+    private static final long REALLOCATION_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The shortest wait that is reported as a backlog. Shorter waits are treated as random fluctuation. */
-    private static final long BACKLOG_MIN = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long BACKLOG_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The expected number of background arrivals that one call draws at most. */
     private static final int ARRIVALS_MAX = 4_000;
@@ -58,7 +58,7 @@ public final class ResourceQueue {
     private static final double IDLE_SHARE_MIN = 0.01;
 
     /** Keeps sums of backlogs from overflowing during an endless stall. */
-    private static final long BACKLOG_MAX = Long.MAX_VALUE / 64;
+    private static final long BACKLOG_MAX_NANOS = Long.MAX_VALUE / 64;
 
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -95,7 +95,6 @@ public final class ResourceQueue {
 
     private final Randomness random;
     private final long sliceCost;
-    private final double smoothingNanos;
 
     private final Servers servers;
 
@@ -104,24 +103,16 @@ public final class ResourceQueue {
 
     private int oldestSlice;
 
-    private final Capacity capacity = new Capacity(this::bulkShare);
+    private final Capacity capacity = new Capacity(this::updateBulkShare);
     private final BulkQueue explicitBulk;
+    private final RecentUtilization recentUtilization;
     private Background background = Background.NONE;
 
     /** The time up to which the background arrivals have been queued at the servers. */
     private long drawnUntil;
 
-    /** The moving average of the utilization by explicit requests. */
-    private double recentRequestUtilization;
-
-    /** The moving average of the utilization by explicit bulk work. */
-    private double recentBulkUtilization;
-
     /** The moving average of the cost of a slice of explicit bulk work. */
     private double recentSliceCost;
-
-    /** The time at which the moving averages of the utilization were last updated. */
-    private long averagedAt;
 
     /** The cumulative service time per server that all work except paced transfers has demanded up to {@link #countedAt}. */
     private double demand;
@@ -137,9 +128,10 @@ public final class ResourceQueue {
         this.random = random;
         this.sliceCost = Math.max(1, sliceCost);
         this.recentSliceCost = (double) this.sliceCost;
-        this.smoothingNanos = (double) Math.max(SMOOTHING_MIN, 2 * SLICES_QUEUED * sliceCost);
         this.servers = new Servers(serverCount);
         this.explicitBulk = new BulkQueue(servers, capacity);
+        double smoothingNanos = (double) Math.max(SMOOTHING_MIN_NANOS, 2 * SLICES_QUEUED * sliceCost);
+        this.recentUtilization = new RecentUtilization(smoothingNanos, explicitBulk);
         this.sliceEnds = new long[SLICES_QUEUED * serverCount];
     }
 
@@ -150,14 +142,14 @@ public final class ResourceQueue {
 
     /** Queues a request like {@link #request}, but adds no work to the queue if the request has to wait over 10 s. */
     public long requestOrShed(long now, long cost) {
-        return request(now, cost, WAIT_MAX);
+        return request(now, cost, WAIT_MAX_NANOS);
     }
 
     private long request(long now, long cost, long waitMax) {
         updateAverages(now);
-        capacity.requestReallocation(REALLOCATION_DELAY);
+        capacity.requestReallocation(REALLOCATION_DELAY_NANOS);
         drawBackground(now);
-        recentRequestUtilization += cost / smoothingNanos / servers.count();
+        recentUtilization.addRequest(cost, servers.count());
         // During bulk work the resource already counts as fully used, unless the requests alone overload it.
         if (now >= explicitBulk.busyUntil() || isBulkAtMinimumShare()) {
             demand += (double) (endOf(now, cost) - now) / servers.count();
@@ -175,15 +167,16 @@ public final class ResourceQueue {
         updateAverages(now);
         recentSliceCost +=
                 (Math.min(sliceCost, operationCost) - recentSliceCost) * Math.min(1, (double) cost / sliceCost);
-        return explicitBulk.submit(now, cost, bulkShare(now));
+        return explicitBulk.submit(now, cost, updateBulkShare(now));
     }
 
     /**
      * Returns the cost of a paced transfer whose bytes take the given service time on a healthy server. If the explicit bulk
      * work has ended, also discards its backlog, so that paced transfers no longer make room for that work.
      */
-    public Capacity.Use pacedCost(long now, double nanosPerByte) {
-        if (now - explicitBulk.busyUntil() > SMOOTHING_MIN) {
+    public Capacity.Use preparePacedTransfer(long now, double nanosPerByte) {
+        boolean hasBulkWorkEnded = now - explicitBulk.busyUntil() > SMOOTHING_MIN_NANOS;
+        if (hasBulkWorkEnded) {
             capacity.clear();
         }
         if (now < servers.stalledUntil()) {
@@ -204,13 +197,13 @@ public final class ResourceQueue {
      * Updates the moving averages, and returns the share that is available to explicit bulk work and paced transfers
      * together.
      */
-    private double bulkShare(long now) {
-        return Math.max(BULK_SHARE_MIN, spareShare(now) - background.bulkUtilization * servers.slowdownAt(now));
+    private double updateBulkShare(long now) {
+        return Math.max(BULK_SHARE_MIN, updateSpareShare(now) - background.bulkUtilization * servers.slowdownAt(now));
     }
 
     /** Returns the recent utilization by explicit bulk work and paced transfers. */
     private double foregroundBulkUtilization() {
-        return recentBulkUtilization + capacity.load();
+        return recentUtilization.byBulk() + capacity.load();
     }
 
     /**
@@ -231,19 +224,19 @@ public final class ResourceQueue {
     }
 
     /** Updates the moving averages, and returns the share of the capacity that requests leave to bulk work, from 0.05 to 1. */
-    public double spareShare(long now) {
+    public double updateSpareShare(long now) {
         updateAverages(now);
         return Math.max(
                 BULK_SHARE_MIN,
-                1 - (background.requestUtilization + recentRequestUtilization) * servers.slowdownAt(now));
+                1 - (background.requestUtilization + recentUtilization.byRequests()) * servers.slowdownAt(now));
     }
 
     /**
      * Returns the service time, in seconds per second, that background bulk work can get. This is the unused
      * capacity, but at least half of the capacity that requests leave. Updates the moving averages.
      */
-    public double availableToBackground(long now) {
-        double spare = spareShare(now);
+    public double updateBackgroundCapacity(long now) {
+        double spare = updateSpareShare(now);
         return Math.max(spare - foregroundBulkUtilization(), spare / 2) * servers.count() / servers.slowdownAt(now);
     }
 
@@ -258,8 +251,9 @@ public final class ResourceQueue {
 
     /** Returns the distribution of the wait of a request that arrives now. A call changes no completion time. */
     public QueueDelay delay(long now) {
-        double bulkUtilization =
-                recentBulkUtilizationAt(now) + capacity.load() + background.bulkUtilization * servers.slowdownAt(now);
+        double bulkUtilization = recentUtilization.byBulkAt(now)
+                + capacity.load()
+                + background.bulkUtilization * servers.slowdownAt(now);
         return delay(now, bulkUtilization, (double) sliceCost, SLICES_QUEUED);
     }
 
@@ -271,13 +265,12 @@ public final class ResourceQueue {
      */
     public QueueDelay delay(long now, double bulk, double sliceNanos, int slices) {
         double factor = servers.slowdownAt(now);
-        double utilization =
-                (background.requestUtilization + decay(recentRequestUtilization, now - averagedAt)) * factor;
+        double utilization = (background.requestUtilization + recentUtilization.byRequestsAt(now)) * factor;
         double residual = background.residualNanos * factor * factor;
         long firstFreeAt = servers.firstFreeTimeAfterLoad(background.requestUtilization, drawnUntil, now);
-        long backlog = Math.min(BACKLOG_MAX, firstFreeAt - now);
+        long backlog = Math.min(BACKLOG_MAX_NANOS, firstFreeAt - now);
         return new QueueDelay(
-                backlog < BACKLOG_MIN ? 0 : backlog,
+                backlog < BACKLOG_MIN_NANOS ? 0 : backlog,
                 utilization,
                 factor,
                 QueueDelay.Tail.of(servers.count(), utilization, residual),
@@ -304,8 +297,7 @@ public final class ResourceQueue {
         Arrays.fill(sliceEnds, 0);
         explicitBulk.clear();
         capacity.clear();
-        recentRequestUtilization = 0;
-        recentBulkUtilization = 0;
+        recentUtilization.clear();
     }
 
     /** Returns the end of work that begins at the given time. Work that outlasts a slowdown ends at normal speed. */
@@ -335,26 +327,8 @@ public final class ResourceQueue {
      * of the calls. Methods that only observe the queue must not call this method, or they would change completion times.
      */
     private void updateAverages(long now) {
-        long elapsed = now - averagedAt;
-        if (elapsed <= 0) {
-            return;
-        }
         countDemand(now);
-        recentBulkUtilization = recentBulkUtilizationAt(now);
-        recentRequestUtilization = decay(recentRequestUtilization, elapsed);
-        averagedAt = now;
-    }
-
-    /** Returns the moving average at a later time. It approaches the current utilization until the bulk work ends, and then zero. */
-    private double recentBulkUtilizationAt(long now) {
-        long bulkNanos = Math.max(0, Math.min(now, explicitBulk.busyUntil()) - averagedAt);
-        return decay(
-                explicitBulk.utilization() + decay(recentBulkUtilization - explicitBulk.utilization(), bulkNanos),
-                now - averagedAt - bulkNanos);
-    }
-
-    private double decay(double level, long elapsed) {
-        return level * Math.max(0, 1 - elapsed / smoothingNanos);
+        recentUtilization.advanceTo(now);
     }
 
     /** Returns the arrivals of slices per nanosecond that correspond to the utilization by all bulk work. */
@@ -368,8 +342,8 @@ public final class ResourceQueue {
         double fullSliceShare = background.bulkUtilization + capacity.load();
         return Math.max(
                 1,
-                (recentBulkUtilization * recentSliceCost + fullSliceShare * sliceCost)
-                        / (recentBulkUtilization + fullSliceShare));
+                (recentUtilization.byBulk() * recentSliceCost + fullSliceShare * sliceCost)
+                        / (recentUtilization.byBulk() + fullSliceShare));
     }
 
     /**
@@ -434,7 +408,9 @@ public final class ResourceQueue {
         long time = first;
         while (time <= until) {
             servers.serve(
-                    time, background.shared.queueArrivals().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+                    time,
+                    background.shared.queueArrivals().serviceNanos().applyAsLong(random.nextLong()),
+                    WAIT_MAX_NANOS);
             time = background.shared.nextArrival(time, now);
         }
         return time;
@@ -451,13 +427,13 @@ public final class ResourceQueue {
             var arrivals = background.requests.get(i);
             cumulativeRate += arrivals.perSecond();
             if (position < cumulativeRate) {
-                servers.serve(time, arrivals.serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+                servers.serve(time, arrivals.serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX_NANOS);
                 return;
             }
         }
         // The arrival is a slice of bulk work, which is queued only if the oldest slice has completed.
         if (sliceEnds[oldestSlice] <= time) {
-            sliceEnds[oldestSlice] = servers.serve(time, (long) meanSliceCost(), WAIT_MAX);
+            sliceEnds[oldestSlice] = servers.serve(time, (long) meanSliceCost(), WAIT_MAX_NANOS);
             oldestSlice = (oldestSlice + 1) % sliceEnds.length;
         }
     }

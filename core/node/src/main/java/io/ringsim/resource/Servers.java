@@ -92,7 +92,7 @@ final class Servers {
         long work = (long) ((until - from) * utilization * slowdownAt(until));
         long begin = Math.max(serverFreeAt, Math.max(from, stalledUntil));
         // Shedding limits the backlog that the load can build up.
-        return Math.max(begin, Math.min(begin + work, until + ResourceQueue.WAIT_MAX));
+        return Math.max(begin, Math.min(begin + work, until + ResourceQueue.WAIT_MAX_NANOS));
     }
 
     /** Discards all queued work. Faults remain. */

@@ -101,7 +101,8 @@ public final class SmallRing implements AutoCloseable {
     /** Makes the nodes choose their tokens by load, as in Cassandra 0.6. */
     public static SmallRing withTokensByLoad(long seed, Duration delay) {
         var ring = new SmallRing(seed, 2);
-        ring.operations = ring.operations.with(new OperationSettings.LegacyDelays(delay, Duration.ofSeconds(2)));
+        ring.operations =
+                ring.operations.asCassandra06(new OperationSettings.LegacyDelays(delay, Duration.ofSeconds(2)));
         return ring;
     }
 

@@ -201,7 +201,7 @@ public final class StorageConfHost {
                 .with(configureRequests(tuning.requests()))
                 .with(tuning.operations()
                         .withConsistentRangeMovement(false)
-                        .with(OperationSettings.LegacyDelays.DEFAULTS));
+                        .asCassandra06(OperationSettings.LegacyDelays.DEFAULTS));
         OpenPorts.warning(file, settings).ifPresent(problems::add);
         return new HostConfig(base.name(), settings, base.admin(), base.akka(), problems.warnings());
     }

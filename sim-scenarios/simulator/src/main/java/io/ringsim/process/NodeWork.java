@@ -164,9 +164,9 @@ final class NodeWork {
 
     /** Returns the bytes per second that the disk, the CPU and the throttle leave for compaction. */
     double compactionLimit(long now) {
-        double diskLimit = node.sizedDisk().queue().resource().availableToBackground(now)
+        double diskLimit = node.sizedDisk().queue().resource().updateBackgroundCapacity(now)
                 / (diskSecondsPerByteRead() + diskSecondsPerByteWritten());
-        double cpuLimit = node.cpu().queue().availableToBackground(now) / cpuSecondsPerByteCompacted();
+        double cpuLimit = node.cpu().queue().updateBackgroundCapacity(now) / cpuSecondsPerByteCompacted();
         double throttle =
                 orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
         // A cleanup or compaction that the simulated disk is running takes the other half of the throttle.

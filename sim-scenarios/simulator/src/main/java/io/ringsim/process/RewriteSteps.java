@@ -52,8 +52,8 @@ final class RewriteSteps implements RewritePacer {
                 long now = ring.simulation().clock().nanos();
                 return List.of(
                         new Use(throttle, nanosPerByte(threads, settings)),
-                        disk.pacedCost(now, diskNanosPerByte),
-                        node.cpu().queue().pacedCost(now, cpuNanosPerByte()));
+                        disk.preparePacedTransfer(now, diskNanosPerByte),
+                        node.cpu().queue().preparePacedTransfer(now, cpuNanosPerByte()));
             }
 
             @Override

@@ -177,7 +177,7 @@ final class StreamPacer implements Pacer {
         public List<Use> uses() {
             var uses = senderUses();
             uses.add(new Use(threadCapacity, threadNanosPerByte()));
-            uses.add(receiver.cpu().queue().pacedCost(now(), receivingNanosPerByte()));
+            uses.add(receiver.cpu().queue().preparePacedTransfer(now(), receivingNanosPerByte()));
             uses.add(diskUse(receiver, receiver.settings().storage().writeBytesPerSecond()));
             return uses;
         }
@@ -186,7 +186,7 @@ final class StreamPacer implements Pacer {
         private List<Use> senderUses() {
             var uses = new ArrayList<>(ring.network().transferCosts(flow.from(), flow.to()));
             uses.addAll(rest.throttles().apply(now()));
-            uses.add(sender.cpu().queue().pacedCost(now(), sendingNanosPerByte()));
+            uses.add(sender.cpu().queue().preparePacedTransfer(now(), sendingNanosPerByte()));
             uses.add(diskUse(sender, sender.settings().storage().readBytesPerSecond()));
             return uses;
         }
@@ -204,7 +204,10 @@ final class StreamPacer implements Pacer {
         }
 
         private Use diskUse(RunningNode node, long bytesPerSecond) {
-            return node.sizedDisk().queue().resource().pacedCost(now(), bytesPerSecond == 0 ? 0 : 1e9 / bytesPerSecond);
+            return node.sizedDisk()
+                    .queue()
+                    .resource()
+                    .preparePacedTransfer(now(), bytesPerSecond == 0 ? 0 : 1e9 / bytesPerSecond);
         }
 
         @Override

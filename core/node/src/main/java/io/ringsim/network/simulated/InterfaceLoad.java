@@ -66,7 +66,7 @@ final class InterfaceLoad {
                 .map(rate -> Arrivals.of(rate.perSecond(), bandwidth.nanosFor(rate.bytes())))
                 .toList();
         background.setBackground(now, arrivals, /* bulk= */ 0);
-        spareShare = background.spareShare(now);
+        spareShare = background.updateSpareShare(now);
     }
 
     /** Returns the time that a packet waits for background messages, which share its channel's connections. */

@@ -185,7 +185,7 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
                 new PlannedChange(request, movement, knowledge),
                 Stage.IN_PROGRESS,
                 tokens,
-                operation.settings().isResumeDisabled()
+                operation.settings().requiresResumeDecision()
                         ? "The node stays JOINING. " + RESET_REMEDY
                         : "The node stays JOINING; " + resumeAction + Steps.RESUME_HINT,
                 outcome -> steps.completeJoin(tokens, outcome, doneMessage));

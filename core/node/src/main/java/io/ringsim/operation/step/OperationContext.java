@@ -101,7 +101,7 @@ public record OperationContext(
      */
     public boolean abortsFetchOf(List<Transfer> transfers) {
         var keyspaces = transfers.stream().map(Transfer::keyspace).collect(Collectors.toSet());
-        return settings.isResumeDisabled()
+        return settings.requiresResumeDecision()
                 && record.done().stream()
                         .anyMatch(transfer -> transfer.to().equals(node) && keyspaces.contains(transfer.keyspace()));
     }

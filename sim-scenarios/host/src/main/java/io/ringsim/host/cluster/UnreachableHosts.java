@@ -1,16 +1,9 @@
 package io.ringsim.host.cluster;
 
-import akka.actor.ActorCell;
-import akka.actor.ActorRef;
-import akka.actor.ActorRefWithCell;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
-import akka.cluster.ClusterCoreDaemon;
 import akka.cluster.ClusterEvent.CurrentClusterState;
-import akka.cluster.Gossip;
-import akka.cluster.GossipEnvelope;
-import akka.cluster.InternalClusterAction;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
@@ -25,9 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -65,24 +56,29 @@ final class UnreachableHosts {
     void check(Optional<RingView> ring, Duration now) {
         var state = cluster.state();
         var members = CollectionConverters.asJava(state.members());
+        var silentHosts = updateSilentHosts(members, now);
+        ring.ifPresent(view -> downUnused(members, view, now));
+        maybeReconnect(silentHosts, now);
+        maybeLeadWithoutConvergence(state);
+    }
+
+    /** Records since when each member has been silent, and returns the silent members. */
+    private List<UniqueAddress> updateSilentHosts(Collection<Member> members, Duration now) {
         // The reports of other hosts can be out of date, so only this host's failure detector counts.
-        var silent = members.stream()
+        var silentHosts = members.stream()
                 .map(Member::uniqueAddress)
                 .filter(host -> !cluster.failureDetector().isAvailable(host.address()))
                 .toList();
-        silentSince.keySet().retainAll(silent);
-        silent.forEach(host -> silentSince.putIfAbsent(host, now));
-        ring.ifPresent(view -> downUnused(members, view, now));
-        if (now.minus(lastReconnect).compareTo(RECONNECT_INTERVAL) >= 0) {
-            lastReconnect = now;
-            reconnect(silent, now);
-        }
-        if (!state.getUnreachable().isEmpty() && isActiveLeader(state)) {
-            leadWithoutConvergence();
-        }
+        silentSince.keySet().retainAll(silentHosts);
+        silentHosts.forEach(host -> silentSince.putIfAbsent(host, now));
+        return silentHosts;
     }
 
-    private void reconnect(List<UniqueAddress> silentHosts, Duration now) {
+    private void maybeReconnect(List<UniqueAddress> silentHosts, Duration now) {
+        if (now.minus(lastReconnect).compareTo(RECONNECT_INTERVAL) < 0) {
+            return;
+        }
+        lastReconnect = now;
         for (var host : silentHosts) {
             if (isSilentFor(RECONNECT_INTERVAL, host, now)) {
                 ArteryAssociations.of(cluster.system())
@@ -108,12 +104,9 @@ final class UnreachableHosts {
             return false;
         }
         for (var member : cluster.state().getUnreachable()) {
-            if (greeting.process().equals(Optional.of(HostGreeting.nameOf(member.uniqueAddress())))) {
-                var self = cluster.selfMember();
-                var join = new InternalClusterAction.Join(self.uniqueAddress(), self.roles(), self.appVersion());
-                cluster.system()
-                        .actorSelection(cluster.clusterCore().path().toStringWithAddress(member.address()))
-                        .tell(join, cluster.system().provider().ignoreRef());
+            boolean isSender = greeting.process().equals(Optional.of(HostGreeting.nameOf(member.uniqueAddress())));
+            if (isSender) {
+                ClusterInternals.sendJoin(cluster, member.address());
                 return true;
             }
         }
@@ -158,18 +151,10 @@ final class UnreachableHosts {
      * Runs the leader's actions, which Akka suspends while any member is unreachable. Without these actions a restarted
      * host could not rejoin, because its previous incarnation must be removed first. Skipping convergence is safe: it
      * only protects singletons and shards, which a host does not have, and the changes of several leaders merge.
-     *
-     * <p>Akka has no message that triggers the actions. However, its cluster daemon evaluates the content of a gossip
-     * envelope on the daemon's own thread, and ignores an empty result, so the actions run as that content.
      */
-    private void leadWithoutConvergence() {
-        var self = cluster.selfUniqueAddress();
-        var daemon = (ActorRefWithCell) cluster.clusterCore();
-        var envelope = GossipEnvelope.apply(
-                self, self, FiniteDuration.create(1, TimeUnit.DAYS).fromNow(), () -> {
-                    ((ClusterCoreDaemon) ((ActorCell) daemon.underlying()).actor()).leaderActionsOnConvergence();
-                    return Gossip.empty();
-                });
-        daemon.tell(envelope, ActorRef.noSender());
+    private void maybeLeadWithoutConvergence(CurrentClusterState state) {
+        if (!state.getUnreachable().isEmpty() && isActiveLeader(state)) {
+            ClusterInternals.runLeaderActions(cluster);
+        }
     }
 }

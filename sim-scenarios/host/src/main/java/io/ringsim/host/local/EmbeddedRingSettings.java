@@ -71,13 +71,10 @@ final class EmbeddedRingSettings {
                         .withMemory(memtableBytes)
                         .withAutoSnapshot(noSnapshots),
                 Profile.RINGSIM.streaming(),
-                new OperationSettings(
-                        RING_DELAY,
-                        RING_DELAY,
-                        RING_DELAY,
-                        /* consistentRangeMovement= */ true,
-                        /* balancedSources= */ false,
-                        /* resumable= */ true),
+                OperationSettings.defaults()
+                        .withRingDelay(RING_DELAY)
+                        .withReplaceDelay(RING_DELAY)
+                        .withBatchlogTimeout(RING_DELAY),
                 requests);
     }
 }

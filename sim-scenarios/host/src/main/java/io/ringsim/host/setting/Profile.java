@@ -173,7 +173,8 @@ public enum Profile {
                 .withQuorumSources(has(Improvement.QUORUM_SOURCES));
         return switch (this) {
             case RINGSIM -> settings;
-            case V0_6 -> settings.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS);
+            case V0_6 ->
+                settings.withConsistentRangeMovement(false).asCassandra06(OperationSettings.LegacyDelays.DEFAULTS);
             // Bootstraps are resumable since 2.2 (CASSANDRA-8838), rebuilds and decommissions since 3.x.
             case V2_1 -> settings.withoutResumption();
             case V3_11, V4_0, V4_1, V5_0 -> settings.withGossipSettleWait(GOSSIP_SETTLE_WAIT);
