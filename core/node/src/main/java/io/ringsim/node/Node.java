@@ -558,8 +558,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         @Override
         public void serve(Schema schema, LogHistory.Link entry) {
             // Each announcement goes to all nodes. In a large ring, a NORMAL node that is not a voter therefore
-            // announces
-            // only schema changes. A peer that has missed another entry notices it from the voters' announcements.
+            // announces only schema changes. A peer that has missed another entry notices it from the voters'
+            // announcements.
             boolean isLeftToVoters =
                     localState.knowledge().view().ring().nodes().size() > ALL_ANNOUNCE_MEMBERS_MAX
                             && localState.mode() == Mode.NORMAL

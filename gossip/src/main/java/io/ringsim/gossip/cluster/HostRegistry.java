@@ -499,8 +499,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private void scheduleExpiry(Entry entry) {
         if (entry instanceof Present present && present.expires() != Entry.NEVER) {
             // The delay is clamped, because the clock of this host or of the entry's writer may be wrong. The lower
-            // bound
-            // gives the nodes time to see the state, and the upper bound keeps the timer within Akka's maximum delay.
+            // bound gives the nodes time to see the state, and the upper bound keeps the timer within Akka's maximum
+            // delay.
             long maxMillis = settings.leftExpiry().toMillis();
             long millis = Math.max(
                     settings.failedBootstrapTimeout().toMillis(),

@@ -157,8 +157,7 @@ final class HostControls {
                 .sorted()
                 .toList();
         // If no running node provides a schema, any keyspace passes validation. The host then rejects the request, with
-        // a
-        // more useful reason than "unknown keyspace".
+        // a more useful reason than "unknown keyspace".
         var keyspaces = ring.from().isEmpty()
                 ? List.of(arguments.getOrDefault("keyspace", ""))
                 : ring.keyspaces().stream().map(Keyspace::name).toList();

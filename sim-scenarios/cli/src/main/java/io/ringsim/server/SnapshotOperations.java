@@ -40,8 +40,8 @@ final class SnapshotOperations {
         }
 
         // Nodes that lack the snapshot are skipped. That is normal for an automatic snapshot, which a node takes only
-        // if it
-        // has data of the table. If all nodes lack the snapshot, the requests still run, so that the nodes report it.
+        // if it has data of the table. If all nodes lack the snapshot, the requests still run, so that the nodes report
+        // it.
         var snapshots = HostSnapshots.of(host, nodes);
         String tag = arguments.getOrDefault("tag", "");
         var applicableRequests = requests.stream()

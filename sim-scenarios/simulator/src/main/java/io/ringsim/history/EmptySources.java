@@ -49,8 +49,7 @@ public record EmptySources(List<NodeId> nodes, long missedBytes, Optional<String
             var bytesByDatacenter = fullestReplicasAbove(threshold, transfer, ring, before);
 
             // If the source sent some data from a remote datacenter whose other replicas are full, its small size is
-            // more
-            // likely an outdated reading than a sign of an empty node.
+            // more likely an outdated reading than a sign of an empty node.
             String sourceDatacenter = datacenterOf(ring, transfer.from());
             boolean isSourceSizeOutdated = sentBytes > 0
                     && bytesByDatacenter.containsKey(sourceDatacenter)

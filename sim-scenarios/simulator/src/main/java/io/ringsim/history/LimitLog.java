@@ -224,8 +224,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
 
         var flowLimits = longestFlow.findLimits(competingFlows, stallTime);
         // A limiting resource is reported even for a short stream, because it would also limit a larger one. The
-        // overhead
-        // of sessions is reported only if streaming took a significant part of the operation.
+        // overhead of sessions is reported only if streaming took a significant part of the operation.
         if (flowLimits.get(0).kind() != Kind.SESSION_OVERHEAD || isSignificant(streamingTime, duration)) {
             flowLimits.forEach(limit -> limits.add(limit.withTime(streamingTime.minus(stallTime))));
         }

@@ -230,8 +230,7 @@ public final class MetricTable {
         }
         for (var row : rows) {
             // An earlier match hides a row with a placeholder: operations.duration is not OPERATION.duration. The rows
-            // of
-            // a node are never hidden, because each of their names exists in two units.
+            // of a node are never hidden, because each of their names exists in two units.
             boolean canBeHidden = row.source.hasSubjects() && row.source != Source.NODES;
             if (matches.isEmpty() || !canBeHidden) {
                 subjectIn(name, row).ifPresent(subject -> matches.add(query(row, subject)));
@@ -417,8 +416,7 @@ public final class MetricTable {
         var groups = new TreeMap<Dimension, List<String>>();
         for (var dimension : Dimension.values()) {
             // Kinds of errors get no metrics. Such a metric would exist only for the seeds that had the error, so its
-            // mean
-            // over all seeds would mislead.
+            // mean over all seeds would mislead.
             if (dimension != Dimension.ERROR && !requests.isEmpty()) {
                 groups.put(dimension, dimension.isPhase() ? steps : dimension.namesIn(requests));
             }

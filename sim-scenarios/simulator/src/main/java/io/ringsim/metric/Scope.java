@@ -98,8 +98,7 @@ final class Scope {
         }
 
         // Only declared traffic runs during the extension. If the groups select none of that traffic, the scope ends
-        // with
-        // the last sent request, so that the idle time does not lower the throughput.
+        // with the last sent request, so that the idle time does not lower the throughput.
         boolean excludesDeclaredTraffic = selectedDeclared.isEmpty() && !declared.isEmpty();
         if (excludesDeclaredTraffic && !run.extension().isEmpty()) {
             selectedPeriods = Period.intersect(selectedPeriods, activeTime(run, requests, selectedDeclared));

@@ -40,8 +40,7 @@ final class RunFolderReader {
 
         Path verdict = folder.resolve(RunFolder.VERDICT);
         // Parse the verdict first, which checks the schema version: the events of another version would look corrupt.
-        // The
-        // verdict is bound only after the events are read, because the final nodes are stored with the events.
+        // The verdict is bound only after the events are read, because the final nodes are stored with the events.
         var json = RunJson.parse(verdict.toString(), readText(verdict));
         var reader = new RunFolderReader(folder.resolve(RunFolder.EVENTS));
         reader.readEvents();

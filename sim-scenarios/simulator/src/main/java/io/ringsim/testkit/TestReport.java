@@ -64,8 +64,7 @@ final class TestReport implements RunListener {
     @Override
     public void onEvent(RunEvent event) {
         // A failed operation of a test is reported as a violation only after the test, but carries the time at which
-        // the
-        // operation ended. A violation is therefore inserted at its place in time order.
+        // the operation ended. A violation is therefore inserted at its place in time order.
         int index = events.size();
         while (event instanceof RunEvent.InvariantViolated
                 && index > 0

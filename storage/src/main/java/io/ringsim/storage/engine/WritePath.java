@@ -142,7 +142,7 @@ final class WritePath {
         flushTriggers.afterWrite(mutation);
     }
 
-    /** Paxos state is always fsynced: a replica that forgot a promise could let two conditional writes succeed. */
+    /** Protected Paxos state is fsynced: a replica that forgot a promise could let two conditional writes succeed. */
     private boolean isProtectedPaxosState(Mutation mutation) {
         return settings.protectsPaxosState()
                 && mutation.updates().get(0).table().equals(LocalStore.PAXOS.id());

@@ -51,8 +51,7 @@ record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps s
         var sources = steps.sourceChoice(isBlockedByOtherChange, node -> true);
         var change = log.newChange(requestWithTokens);
         // The first plan validates the request against the pending changes of other nodes. The second plan validates
-        // the
-        // transfers, which ignore those changes. Both assume that all nodes are up.
+        // the transfers, which ignore those changes. Both assume that all nodes are up.
         for (var plan : List.of(
                 requestWithTokens.movement(knowledge.view().without(request.node()), knowledge.keyspaces(), sources),
                 change.planner().plan(knowledge, node -> true))) {

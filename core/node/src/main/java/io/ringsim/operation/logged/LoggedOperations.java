@@ -176,8 +176,7 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
     /** Like {@link Steps#checkForCollision}, on a view that a majority has confirmed. */
     Behavior<Command> confirmNoCollision(RingKnowledge knowledge, Next next) {
         // If no majority responds, a name collision is reported in preference, because the lost member of the same name
-        // may be
-        // the voter that is missing.
+        // may be the voter that is missing.
         return steps.askMetadata(
                 MetadataRequest.Confirm::new,
                 knowledge,

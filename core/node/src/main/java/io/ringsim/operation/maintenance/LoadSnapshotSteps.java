@@ -132,8 +132,7 @@ public final class LoadSnapshotSteps {
         var snapshotSet = SnapshotSet.of(found.snapshots(), scope);
         var partitioner = initialKnowledge.view().ring().partitioner();
         // A node has at most one snapshot of each name, so unreadable snapshots are irrelevant once the requested one
-        // is found. In a
-        // backup directory, however, any unreadable snapshot could belong to this load.
+        // is found. In a backup directory, however, any unreadable snapshot could belong to this load.
         boolean mayHaveMissedSnapshot =
                 request.directory().isPresent() || snapshotSet.snapshots().isEmpty();
         if (!found.problems().isEmpty() && mayHaveMissedSnapshot) {

@@ -209,8 +209,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             startSync(requester, (RepairMessage.Sync) request);
         } else {
             // This node has restarted since it built its trees, so the compared data may be gone. In Cassandra, a
-            // restarted replica
-            // no longer knows the parent repair session.
+            // restarted replica no longer knows the parent repair session.
             send(requester, new RepairMessage.Failure(request.id(), "the node has restarted since its validation"));
         }
     }

@@ -50,8 +50,7 @@ public record AssassinateSteps(
 
     private Behavior<Command> announce(int generation, MovementPlan plan) {
         // Skip one generation, because a concurrent removal announces the next one and could otherwise revive the node.
-        // Cassandra
-        // prevents that with its gossip quarantine.
+        // Cassandra prevents that with its gossip quarantine.
         operation.actors().membership().tell(new AnnounceRemoval(request.node(), generation + 2, Status.REMOVED));
         steps.report("Assassinating " + request.node() + " via gossip");
         var outcome = new Completed(List.of(), ((RangeMovement) plan).missing());

@@ -34,8 +34,7 @@ public record RemovalProgress(
                     .add(data);
         }
         // A replica that fetches data reports its own missing data when it confirms, so that data is listed with the
-        // replica until
-        // then. The missing data of any other replica is final.
+        // replica until then. The missing data of any other replica is final.
         var missing = new ArrayList<MissingData>();
         for (var data : movement.missing()) {
             unconfirmed.getOrDefault(data.replica(), missing).add(data);

@@ -61,8 +61,8 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
             return steps.checkForCollision(knowledge, next);
         }
         // Hosts send the metadata only to a node name that they have marked down. Missing metadata therefore suggests
-        // that another
-        // node of this name is up, unless this node has no live peer to ask, as during gossip's shadow round.
+        // that another node of this name is up, unless this node has no live peer to ask, as during gossip's shadow
+        // round.
         boolean lacksMetadata = operation.settings().topologyProtocol() == TopologyProtocol.LOG
                 && knowledge.topology().isEmpty();
         boolean hasLivePeer = !knowledge.up().isEmpty();
