@@ -13,6 +13,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -115,12 +116,12 @@ public final class FolderFiles {
     public static void create(Path folder) {
         try {
             Files.createDirectories(folder);
-        } catch (FileAlreadyExistsException file) {
+        } catch (FileAlreadyExistsException cause) {
             throw RunFolderException.environment(
-                    folder.getFileSystem().getPath(file.getFile()),
+                    folder.getFileSystem().getPath(cause.getFile()),
                     "is a file, not a directory",
                     "move the file or choose another directory",
-                    file);
+                    cause);
         } catch (IOException cause) {
             throw directoryError(folder, cause);
         }
@@ -129,6 +130,10 @@ public final class FolderFiles {
     /** Creates the directory, or deletes the files of an earlier run from it. Other files are kept. */
     static void createOrClear(Path folder) {
         create(folder);
+        deleteRunFiles(folder);
+    }
+
+    private static void deleteRunFiles(Path folder) {
         try {
             for (String name : RunFolder.FILES) {
                 Files.deleteIfExists(folder.resolve(name));
@@ -153,7 +158,7 @@ public final class FolderFiles {
         for (Path version : findVersions(variant)) {
             for (Path run : subdirectories(version, SEED_REGEX)) {
                 if (!isKept.test(run)) {
-                    createOrClear(run); // the folder exists, so this only deletes the files of the run
+                    deleteRunFiles(run);
                     deleteQuietly(run); // has no effect if the folder still contains other files
                 }
             }
@@ -170,10 +175,11 @@ public final class FolderFiles {
         return subdirectories(variant.resolveSibling(""), Pattern.quote(settingsPrefix) + "[0-9a-f]+");
     }
 
+    /** Omits symbolic links, whose targets may hold runs that the user wants to keep. */
     private static List<Path> subdirectories(Path directory, String nameRegex) {
         try (var children = Files.list(directory)) {
-            return children.filter(
-                            child -> String.valueOf(child.getFileName()).matches(nameRegex) && Files.isDirectory(child))
+            return children.filter(child -> String.valueOf(child.getFileName()).matches(nameRegex))
+                    .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS))
                     .toList();
         } catch (IOException cause) {
             throw directoryError(directory, cause);
