@@ -82,6 +82,8 @@ final class SettingChangeReader {
         for (var limit : List.of(SettingTable.ENTIRE_THROUGHPUT, SettingTable.ENTIRE_INTER_DC_THROUGHPUT)) {
             if (values.containsKey(limit.name()) && !configuredTuning.engine().streamEntireSSTables()) {
                 step.error(limit.name(), limit + " has no effect without stream_entire_sstables", "remove the key");
+            } else if (TimelineReader.hasValue(step, limit.name(), "shared") && values.containsKey(limit.name())) {
+                step.error(limit.name(), limit + " cannot become shared on a running node", "use a rate");
             }
         }
         return values;

@@ -176,6 +176,7 @@ class ChangingModelTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "timeline=[{ at: 1s, do: set, entire_sstable_stream_throughput_outbound: shared }] | use a rate",
                 "timeline=[{ at: 1s, do: set, ring_delay: 1s }] | use one or more of stream_throughput_outbound",
                 "model.cpu={ cores: { n1: 16, others: 8 } } | model.overrides: [{ node: n1, cpu: { cores: 16 } }]",
                 "model.overrides=[{ between: [n1, dc2], network: { loss: 1% } }] | two different datacenters",
