@@ -8,6 +8,7 @@ import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.TermCompiler;
 import io.ringsim.cql.term.Value;
+import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.JsonValues;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
@@ -28,15 +29,10 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
         }
         for (var selector : selectors) {
             if (selector.term() instanceof Term.Literal) {
-                // This call throws, because a selected constant needs a type hint.
-                context.compileSelector(selector.term(), terms);
+                throw SelectionContext.cannotInferType(selector.term());
             }
             var expression = terms.infer(selector.term());
-            // A cast to the term's own type does not appear in the name.
-            var name = selector.term() instanceof Term.Cast cast
-                            && expression.type().equals(terms.infer(cast.term()).type())
-                    ? nameOf(cast.term())
-                    : nameOf(selector.term());
+            var name = nameOf(withoutRedundantCast(selector.term(), terms, expression.type()));
             columns.add(new ResultColumn(table.id(), selector.alias().orElse(name), expression.type()));
             expressions.add(expression);
         }
@@ -69,6 +65,15 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
         var allExpressions = new ArrayList<>(expressions);
         hidden.forEach(column -> allExpressions.add(Expression.of(column.type(), scope -> scope.column(column))));
         return new SelectClause(columns, allExpressions, aggregates);
+    }
+
+    /** Removes a cast to the type that its operand already has, because such a cast does not appear in a column name. */
+    private static Term withoutRedundantCast(Term term, TermCompiler terms, CqlType resultType) {
+        if (term instanceof Term.Cast cast
+                && resultType.equals(terms.infer(cast.term()).type())) {
+            return cast.term();
+        }
+        return term;
     }
 
     /**

@@ -209,7 +209,13 @@ final class SelectionContext implements TermCompiler.Context {
         } else if (term instanceof Term.Slice slice) {
             return compileSlice(slice, terms);
         }
-        throw invalid("Cannot infer type for term " + term + " in selection clause (try using a cast to force a type)");
+        throw cannotInferType(term);
+    }
+
+    /** Returns the error for a selected term that needs a type hint, such as a constant. */
+    static CqlError cannotInferType(Term term) {
+        return invalid(
+                "Cannot infer type for term " + term + " in selection clause (try using a cast to force a type)");
     }
 
     private Expression compileField(Term.Field field, TermCompiler terms) {
