@@ -5,6 +5,7 @@ import akka.actor.typed.internal.AdaptMessage;
 import io.ringsim.runtime.inspect.ActorNames;
 import io.ringsim.runtime.inspect.ActorState;
 import io.ringsim.runtime.inspect.Callback;
+import io.ringsim.runtime.inspect.ObjectInspection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -173,7 +174,7 @@ public final class CallbackCheck {
         var variable = sharedObject.variables.computeIfAbsent(part, any -> new Variable());
         recordWrite(variable, serialDispatcher, callback);
         // A write to a field of the actor's own class is reported without waiting for a second access.
-        if (ActorState.isActor(target)) {
+        if (ObjectInspection.isActor(target)) {
             variable.isRead = true;
             variable.hasRace |= serialDispatcher == null && !maySynchronizeWithCallback(state, target);
         }
@@ -185,7 +186,7 @@ public final class CallbackCheck {
         if (isInTask() || callback.isRunByFuture()) {
             return true;
         }
-        return ActorState.isActor(written) && isInStream();
+        return ObjectInspection.isActor(written) && isInStream();
     }
 
     /** Searches the running actor systems for the actor whose state includes the object. Returns null if there is none. */
@@ -202,14 +203,19 @@ public final class CallbackCheck {
 
     /** Returns whether the actor has a synchronizer, or is in mid-turn and thus may be waiting for the callback. */
     private static boolean maySynchronizeWithCallback(ActorState state, Object actorInstance) {
-        return ActorState.hasSynchronizer(actorInstance) || VirtualMailbox.isInTurn(state.actor());
+        return ObjectInspection.hasSynchronizer(actorInstance) || VirtualMailbox.isInTurn(state.actor());
     }
 
     /** Returns whether a write is safe without a lock. An empty part stands for the content of a collection. */
     private static boolean isThreadSafe(Object target, Object part) {
         return part.equals("")
-                ? !ActorState.isUnsafeCollection(target) && !ActorState.isMapView(target)
-                : ActorState.isVolatile(target, part);
+                ? !ObjectInspection.isUnsafeCollection(target) && !ObjectInspection.isMapView(target)
+                : isVolatileField(target, part);
+    }
+
+    /** Returns whether the part names a volatile field. An array element is never volatile. */
+    private static boolean isVolatileField(Object target, Object part) {
+        return part instanceof String fieldName && ObjectInspection.isVolatile(target, fieldName);
     }
 
     /** Records the running code as the last writer, and notes a race if an earlier access is not ordered before it. */
@@ -237,7 +243,7 @@ public final class CallbackCheck {
     public void read(Object target, Object part) {
         boolean isSynchronizing = part.equals("")
                 ? target.getClass().getName().startsWith("java.util.concurrent.")
-                : ActorState.isVolatile(target, part);
+                : isVolatileField(target, part);
         if (isSynchronizing) {
             synchronize();
         } else {

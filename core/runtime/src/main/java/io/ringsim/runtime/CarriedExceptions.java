@@ -4,7 +4,7 @@ import akka.actor.Status;
 import akka.actor.typed.ActorRef;
 import akka.dispatch.Envelope;
 import akka.pattern.StatusReply;
-import io.ringsim.runtime.inspect.ActorState;
+import io.ringsim.runtime.inspect.ObjectInspection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class CarriedExceptions {
             } else if (part instanceof Status.Failure failure) {
                 parts.add(failure.cause());
             } else if (part != null && hasSearchableFields(part)) {
-                parts.addAll(ActorState.fieldValues(part));
+                parts.addAll(ObjectInspection.fieldValues(part));
             }
         }
         return exceptions;

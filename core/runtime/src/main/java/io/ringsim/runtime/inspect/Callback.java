@@ -18,7 +18,7 @@ public record Callback(StackFrame entry, String writer, boolean isRunByFuture) {
     public static Optional<Callback> current() {
         List<StackFrame> frames = StackWalker.getInstance().walk(Callback::framesFromApplicationCode);
         var applicationFrames = frames.stream()
-                .takeWhile(frame -> ActorState.isApplication(frame.getClassName()))
+                .takeWhile(frame -> ObjectInspection.isApplication(frame.getClassName()))
                 .toList();
         if (applicationFrames.isEmpty()) {
             return Optional.empty();
@@ -30,7 +30,7 @@ public record Callback(StackFrame entry, String writer, boolean isRunByFuture) {
     }
 
     private static List<StackFrame> framesFromApplicationCode(Stream<StackFrame> stack) {
-        return stack.dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
+        return stack.dropWhile(frame -> !ObjectInspection.isApplication(frame.getClassName()))
                 .limit(MAX_FRAMES)
                 .toList();
     }

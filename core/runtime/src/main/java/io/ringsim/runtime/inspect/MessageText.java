@@ -134,7 +134,7 @@ public final class MessageText {
     private static String formatTimer(Object scheduler, Object key, int generation) {
         for (var field : scheduler.getClass().getDeclaredFields()) {
             if (scala.collection.Map.class.isAssignableFrom(field.getType()) && field.trySetAccessible()) {
-                var timers = (scala.collection.Map<Object, Product>) ActorState.readField(field, scheduler);
+                var timers = (scala.collection.Map<Object, Product>) ObjectInspection.readField(field, scheduler);
                 var timer = timers != null && timers.contains(key) ? timers.apply(key) : null;
                 if (timer != null && timer.productElement(TIMER_GENERATION).equals(generation)) {
                     return of(timer.productElement(TIMER_MESSAGE));
