@@ -74,8 +74,8 @@ final class PlacementLog {
     /** The replicas in each set that have missed writes of the declared traffic. */
     private final IdentityHashMap<ReplicaSet, List<NodeId>> replicasWithoutWrites = new IdentityHashMap<>();
 
-    /** Whether ranges may have moved, so that any node can lack writes. */
-    private boolean mustCheckWritesOfAllNodes;
+    /** Whether ranges may have moved since the last {@link #update}, so that any node can lack writes. */
+    private boolean mayHaveMovedRanges;
 
     /** The version of the background traffic from which {@link #replicasWithoutWrites} was computed. */
     private long checkedTrafficVersion;
@@ -97,20 +97,25 @@ final class PlacementLog {
         boolean isDown = node.ownsTokens() && (!node.isServing() || node.isPaused());
         boolean hasChanged = isDown ? downMembers.add(node.id()) : downMembers.remove(node.id());
         if (hasChanged) {
-            maybeCheckWritesOf(node);
+            if (mayLackWrites(node)) {
+                checkWritesOf(node.id());
+            }
             sampleMissingReplicas();
         }
     }
 
     void onOperationEnded(TrackedOperation operation) {
-        mustCheckWritesOfAllNodes = true;
+        mayHaveMovedRanges = true;
         var outcome = Expectation.Outcome.of(operation.outcome().orElseThrow());
-        mayLackData |= operation.hasBegun()
-                && (operation.hasEffect(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
-        mustReadDisks |= mayLackData
-                && (operation.movesRanges()
-                        || operation.hasEffect(Effect.REFILLS_REPLICAS)
-                        || !replicasWithoutData.isEmpty());
+        boolean mayHaveSkippedData =
+                operation.hasEffect(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE;
+        if (operation.hasBegun() && mayHaveSkippedData) {
+            mayLackData = true;
+        }
+        boolean mayHaveMovedData = operation.movesRanges() || operation.hasEffect(Effect.REFILLS_REPLICAS);
+        if (mayLackData && (mayHaveMovedData || !replicasWithoutData.isEmpty())) {
+            mustReadDisks = true;
+        }
         // A node that joins without streaming can be done before it has learned of the other members.
         if (!operation.hasRequestType(Join.class)) {
             referenceNode = ring.find(operation.node())
@@ -125,12 +130,7 @@ final class PlacementLog {
      */
     void update() {
         downMembers.removeIf(node -> !ring.node(node).ownsTokens());
-        if (referenceNode == null || !referenceNode.isServing()) {
-            referenceNode = ring.nodes().stream()
-                    .filter(NodeInspector::isServing)
-                    .findFirst()
-                    .orElse(null);
-        }
+        maybeReplaceReferenceNode();
         var state = Optional.ofNullable(referenceNode).flatMap(ring::peekState);
         state.ifPresent(
                 nodeState -> maybeUpdatePlacement(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
@@ -139,7 +139,17 @@ final class PlacementLog {
             findReplicasWithoutData(placement.tokenRing());
         }
         maybeCheckWritesOfAllNodes();
+        mayHaveMovedRanges = false;
         sampleMissingReplicas();
+    }
+
+    private void maybeReplaceReferenceNode() {
+        if (referenceNode == null || !referenceNode.isServing()) {
+            referenceNode = ring.nodes().stream()
+                    .filter(NodeInspector::isServing)
+                    .findFirst()
+                    .orElse(null);
+        }
     }
 
     private void maybeUpdatePlacement(TokenRing tokenRing, List<Keyspace> keyspaces) {
@@ -147,7 +157,7 @@ final class PlacementLog {
             return;
         }
         placement = new RingPlacement(tokenRing, keyspaces);
-        mustCheckWritesOfAllNodes = true;
+        mayHaveMovedRanges = true;
         mustReadDisks |= mayLackData;
         hadTooFewNodes |= placement.nodeShortage() > 0;
         balance.sample(tokenRing, placement.ownershipByKeyspace());
@@ -181,28 +191,32 @@ final class PlacementLog {
 
     /** Recomputes {@link #replicasWithoutWrites} if ranges may have moved or the traffic has changed. */
     private void maybeCheckWritesOfAllNodes() {
-        if (!mustCheckWritesOfAllNodes
-                && checkedTrafficVersion == ring.traffic().version()) {
+        if (!mayHaveMovedRanges && checkedTrafficVersion == ring.traffic().version()) {
             return;
         }
         checkedTrafficVersion = ring.traffic().version();
         replicasWithoutWrites.clear();
-        if (hasWrites) {
-            ring.nodes().forEach(this::maybeCheckWritesOf);
+        for (var node : ring.nodes()) {
+            if (mayLackWrites(node)) {
+                checkWritesOf(node.id());
+            }
         }
-        mustCheckWritesOfAllNodes = false;
     }
 
-    /** Records the writes that a serving node has missed, if there is reason to suspect any. */
-    private void maybeCheckWritesOf(NodeInspector node) {
-        boolean mayLackWrites = mustCheckWritesOfAllNodes
+    /** Returns whether a node serves, and there is reason to suspect that it has missed writes. */
+    private boolean mayLackWrites(NodeInspector node) {
+        if (!hasWrites || !node.isServing()) {
+            return false;
+        }
+        return mayHaveMovedRanges
                 || nodesEverWithoutWrites.contains(node.id())
                 || ring.traffic().hasMissedWrites(node.id());
-        if (hasWrites && mayLackWrites && node.isServing()) {
-            for (var keyspace : keyspaces()) {
-                writesMissedBy(node.id(), keyspace, /* includesHinted= */ true)
-                        .forEach(data -> recordMissedWrites(node.id(), keyspace, data));
-            }
+    }
+
+    private void checkWritesOf(NodeId node) {
+        for (var keyspace : keyspaces()) {
+            writesMissedBy(node, keyspace, /* includesHinted= */ true)
+                    .forEach(data -> recordMissedWrites(node, keyspace, data));
         }
     }
 
@@ -243,20 +257,29 @@ final class PlacementLog {
     }
 
     private void sampleMissingReplicas() {
+        recordDownReplicas();
         int maxMissingCopies = placement == null ? 0 : placement.nodeShortage();
-        for (var set : replicasWithoutWrites.keySet()) {
+        for (var set : affectedReplicaSets()) {
             maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
         }
-        for (var set : replicasWithoutData.keySet()) {
-            maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
-        }
+        gauges.missingReplicas.add(ring.now(), maxMissingCopies);
+    }
+
+    private void recordDownReplicas() {
         for (var node : downMembers) {
-            for (var set : replicaSetsOf(node)) {
-                maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
+            boolean isReplica = !replicaSetsOf(node).isEmpty();
+            if (isReplica) {
                 nodesEverDown.add(node);
             }
         }
-        gauges.missingReplicas.add(ring.now(), maxMissingCopies);
+    }
+
+    /** Returns the sets in which a replica is down or lacks data. A set may occur more than once. */
+    private List<ReplicaSet> affectedReplicaSets() {
+        var sets = new ArrayList<>(replicasWithoutWrites.keySet());
+        sets.addAll(replicasWithoutData.keySet());
+        downMembers.forEach(node -> sets.addAll(replicaSetsOf(node)));
+        return sets;
     }
 
     private int countMissingCopies(ReplicaSet set) {
