@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Samples the disk use of all nodes, and provides it as gauges, as chart rows and as the fullest disk of the run.
@@ -33,9 +32,6 @@ import java.util.stream.Stream;
  * of the sampled peak, so that the result does not depend on the sizes that one seed has generated. Not thread-safe.
  */
 final class DiskSampler implements DiskGauges.Source {
-    /** The factor by which the highest peak of a forecast must exceed the lowest for their range to be reported. */
-    private static final double REPORTED_RANGE_FACTOR_MIN = 1.01;
-
     /**
      * The approximate limit on the chart rows of all nodes together. A larger ring therefore gets fewer time windows.
      */
@@ -44,10 +40,8 @@ final class DiskSampler implements DiskGauges.Source {
     private static final int WINDOWS_MIN = 20;
     private static final int WINDOWS_MAX = 400;
 
-    /** Selects the peak of the whole ring, in place of the peak of one node. */
-    private static final Optional<NodeId> ANY_NODE = Optional.empty();
-
     private final RingInspector ring;
+    private final DiskPeaks peaks;
     private final DiskGauges ringGauges;
 
     /** The samples of each node that differ from the previous one. */
@@ -55,35 +49,25 @@ final class DiskSampler implements DiskGauges.Source {
 
     private final Map<NodeId, Long> initialBytes = new HashMap<>();
 
-    /** The time of the simulation's clock at which the run began. */
-    private final long originNanos;
-
-    /**
-     * Whether the peaks include the compactions that are pending at the end of the run; see {@link
-     * #includePendingCompactions}.
-     */
-    private boolean includesPendingCompactions;
-
     DiskSampler(RingInspector ring) {
         this.ring = ring;
-
-        this.originNanos = ring.clock().nanos() - ring.now().toNanos();
+        this.peaks = new DiskPeaks(ring);
         ring.nodes()
                 .forEach(node ->
                         initialBytes.put(node.id(), node.sizedDisk().usage().bytes()));
-        this.ringGauges = createGauges(ANY_NODE);
+        this.ringGauges = createGauges(DiskPeaks.ANY_NODE);
     }
 
     private DiskGauges createGauges(Optional<NodeId> node) {
         var gauges = new DiskGauges();
         gauges.bytes.setForecast(
-                periods -> expectedPeak(periods, Measure.BYTES, node).map(this::toBytesSample));
+                periods -> peaks.expectedPeak(periods, Measure.BYTES, node).map(this::toBytesSample));
         gauges.percent.setForecast(
-                periods -> expectedPeak(periods, Measure.SHARE, node).flatMap(this::toPercentSample));
+                periods -> peaks.expectedPeak(periods, Measure.SHARE, node).flatMap(this::toPercentSample));
         gauges.worstBytes.setForecast(
-                periods -> forecastRange(periods, Measure.BYTES, node).map(range -> toBytesSample(range.high())));
-        gauges.worstPercent.setForecast(
-                periods -> forecastRange(periods, Measure.SHARE, node).flatMap(range -> toPercentSample(range.high())));
+                periods -> peaks.forecastRange(periods, Measure.BYTES, node).map(range -> toBytesSample(range.high())));
+        gauges.worstPercent.setForecast(periods ->
+                peaks.forecastRange(periods, Measure.SHARE, node).flatMap(range -> toPercentSample(range.high())));
         return gauges;
     }
 
@@ -101,7 +85,7 @@ final class DiskSampler implements DiskGauges.Source {
     public DiskGauges ofNode(String name) {
         var node = new NodeId(name);
         var gauges = createGauges(Optional.of(node));
-        samples.getOrDefault(node, List.of()).forEach(level -> addTo(gauges, List.of(level), timeOf(level)));
+        samples.getOrDefault(node, List.of()).forEach(level -> addTo(gauges, List.of(level), peaks.timeOf(level)));
         return gauges;
     }
 
@@ -148,13 +132,9 @@ final class DiskSampler implements DiskGauges.Source {
         List.of(gauges.percent, gauges.worstPercent).forEach(gauge -> percent.addTo(gauge, at));
     }
 
-    private Duration timeOf(Level level) {
-        return Duration.ofNanos(Math.max(0, level.nanos() - originNanos));
-    }
-
     @Override
     public List<DiskRow> rows() {
-        Map<NodeId, List<Level>> forecasts = computeForecasts();
+        Map<NodeId, List<Level>> forecasts = peaks.computeHistories();
         long endNanos = ring.clock().nanos();
         for (var history : forecasts.values()) {
             if (!history.isEmpty()) {
@@ -163,45 +143,12 @@ final class DiskSampler implements DiskGauges.Source {
         }
 
         int windowCount = Math.max(WINDOWS_MIN, Math.min(WINDOWS_MAX, ROWS_MAX / samples.size()));
-        long windowNanos = 1 + (endNanos - originNanos) / windowCount;
-        var chart = new DiskChart(originNanos, windowNanos);
+        long windowNanos = 1 + (endNanos - peaks.originNanos()) / windowCount;
+        var chart = new DiskChart(peaks.originNanos(), windowNanos);
         var rows = new ArrayList<DiskRow>();
         samples.forEach(
                 (node, nodeSamples) -> rows.addAll(chart.rowsOf(nodeSamples, forecasts.getOrDefault(node, List.of()))));
         return rows;
-    }
-
-    /** Returns the forecast history of each disk that may be the fullest one. The other disks have only their samples. */
-    private Map<NodeId, List<Level>> computeForecasts() {
-        var wholeRun = Period.fromStart(ring.now());
-        var forecast = ring.disks().forecast();
-        forecast.replayFullestDisks(intervalsOf(wholeRun), Measure.SHARE);
-        var forecasts = new LinkedHashMap<NodeId, List<Level>>();
-        for (var node : forecast.replayedNodes()) {
-            forecasts.put(
-                    node,
-                    expectedPeak(wholeRun, Measure.SHARE, Optional.of(node))
-                            .map(this::historyWith)
-                            .orElse(List.of()));
-        }
-        return forecasts;
-    }
-
-    /**
-     * Returns the forecast history that leads to a peak. The history ends now, unless pending compactions are included.
-     * The output of compactions is limited, so that the chart does not exceed the peak that is checked against the
-     * limits.
-     */
-    private List<Level> historyWith(Level peak) {
-        return ring.disks().forecast().historyWith(peak).stream()
-                .filter(level -> includesPendingCompactions
-                        || level.nanos() <= ring.clock().nanos())
-                .map(level -> new Level(
-                        level.node(),
-                        level.capacity(),
-                        level.nanos(),
-                        level.usage().limitCompactionTo(peak.usage().bytes())))
-                .toList();
     }
 
     /**
@@ -210,47 +157,11 @@ final class DiskSampler implements DiskGauges.Source {
      * samples their peaks. From then on, a forecast for a period that reaches the present also covers the future.
      */
     void includePendingCompactions() {
-        includesPendingCompactions = true;
+        peaks.includePendingCompactions();
         ring.nodes().stream()
                 .filter(NodeInspector::isRunning)
                 .forEach(node -> node.sizedDisk().finishCompactions());
         sample();
-    }
-
-    private List<DiskForecast.Interval> intervalsOf(List<Period> periods) {
-        return periods.stream().map(this::intervalOf).toList();
-    }
-
-    /** Converts a period to the simulation's clock. If pending compactions are included, the last period has no end. */
-    private DiskForecast.Interval intervalOf(Period period) {
-        boolean includesFuture = includesPendingCompactions && period.until().compareTo(ring.now()) >= 0;
-        return new DiskForecast.Interval(
-                originNanos + period.from().toNanos(),
-                includesFuture ? Long.MAX_VALUE : originNanos + period.until().toNanos());
-    }
-
-    private Optional<DiskForecast.Range> forecastRange(List<Period> periods, Measure measure, Optional<NodeId> node) {
-        return ring.disks().forecast().range(intervalsOf(periods), measure, node);
-    }
-
-    /**
-     * Returns the {@linkplain DiskForecast.Range#expected expected} peak within the periods. The gauges report this
-     * peak, so it is the value that is checked against limits.
-     *
-     * <p>The variants of the forecast peak at different times and on different nodes, so a forecast for a part of the
-     * run could contradict the forecast for the whole run. To keep them consistent, the first of these peaks that lies
-     * within the periods and on the node is used: that of the whole run and ring, that of the whole run on the node,
-     * and that of the periods.
-     */
-    private Optional<Level> expectedPeak(List<Period> periods, Measure measure, Optional<NodeId> node) {
-        return Stream.of(ANY_NODE, node)
-                .flatMap(scope -> forecastRange(Period.fromStart(ring.now()), measure, scope).stream())
-                .map(DiskForecast.Range::expected)
-                .filter(level -> node.orElse(level.node()).equals(level.node()))
-                .filter(level ->
-                        periods.stream().anyMatch(period -> intervalOf(period).contains(level.nanos())))
-                .findFirst()
-                .or(() -> forecastRange(periods, measure, node).map(DiskForecast.Range::expected));
     }
 
     private Gauge.Sample toBytesSample(Level level) {
@@ -259,18 +170,23 @@ final class DiskSampler implements DiskGauges.Source {
 
     /** Returns the used percentage of a disk, or empty if its capacity is unknown. */
     private Optional<Gauge.Sample> toPercentSample(Level level) {
-        return Disk.of(level).capacity().map(any -> sampleOf(level, 100 * Math.min(1, level.share())));
+        if (!level.hasKnownCapacity()) {
+            return Optional.empty();
+        }
+        return Optional.of(sampleOf(level, 100 * Math.min(1, level.share())));
     }
 
     private Gauge.Sample sampleOf(Level level, double value) {
-        return new Gauge.Sample(timeOf(level), value, Optional.of(level.node()), value);
+        return new Gauge.Sample(peaks.timeOf(level), value, Optional.of(level.node()), value);
     }
 
     /** Describes the disk that peaked at the highest share or, if no capacity is known, at the most bytes. */
     Optional<DiskUse> fullestDiskUse() {
         var wholeRun = Period.fromStart(ring.now());
-        return selectDisk(gauge -> gauge.peak(wholeRun))
-                .map(peak -> toDiskUse(peak, forecastRange(wholeRun, Measure.SHARE, ANY_NODE)));
+        return selectDisk(gauge -> gauge.peak(wholeRun)).map(peak -> {
+            var fullestDisk = new FullestDisk(peak, peaks.fullestDiskRange());
+            return fullestDisk.toDiskUse(ring, initialBytes.getOrDefault(peak.node(), 0L));
+        });
     }
 
     /**
@@ -288,51 +204,12 @@ final class DiskSampler implements DiskGauges.Source {
         });
     }
 
-    private DiskUse toDiskUse(Disk peak, Optional<DiskForecast.Range> forecast) {
-        var disk = ring.node(peak.node()).sizedDisk();
-        var peakUsage = forecast.map(DiskForecast.Range::expected)
-                .filter(level ->
-                        level.node().equals(peak.node()) && level.usage().bytes() >= peak.bytes())
-                .map(Level::usage)
-                .orElseGet(() -> disk.peakSince(/* nanos= */ 0));
-        var required = new ArrayList<Disk>();
-        ring.nodes()
-                .forEach(node ->
-                        required.add(new Disk(node.id(), node.sizedDisk().requiredPeak(), node.capacity())));
-        forecast.ifPresent(range -> required.add(Disk.of(range.required())));
-        var ends = forecast.map(range -> reportedEnds(range, peak)).orElse(List.of());
-        return new DiskUse(
-                peak.node(),
-                peak.capacity(),
-                initialBytes.getOrDefault(peak.node(), 0L),
-                peak.bytes(),
-                disk.usage().bytes(),
-                peakUsage.compaction(),
-                peakUsage.cleanup(),
-                required.stream().max(Disk.BY_FULLNESS),
-                ends);
-    }
-
-    /** Returns the low and the high end of a forecast, or no disks if the range is narrow or lies below the peak. */
-    private static List<Disk> reportedEnds(DiskForecast.Range range, Disk peak) {
-        boolean isWide =
-                range.high().share() > REPORTED_RANGE_FACTOR_MIN * range.low().share();
-        if (!isWide) {
-            return List.of();
-        }
-        // If the fullest disk is not the one that the forecast expects, its use does not depend on the variant, and it
-        // is the low end of the range.
-        var low = range.expected().node().equals(peak.node()) ? Disk.of(range.low()) : peak;
-        var high = Disk.of(range.high());
-        return Disk.BY_FULLNESS.compare(high, peak) >= 0 ? List.of(low, high) : List.of();
-    }
-
     /**
      * Returns the disk that needs the most space under any variant of the forecast. Returns empty if there is no
      * forecast, or if that disk has actually run out of space, which is reported separately.
      */
     Optional<Disk> forecastRequiredSpace() {
-        return forecastRange(Period.fromStart(ring.now()), Measure.SHARE, ANY_NODE)
+        return peaks.fullestDiskRange()
                 .filter(range -> !ring.node(range.required().node()).sizedDisk().hasRunOutOfSpace())
                 .map(range -> Disk.of(range.required()));
     }
