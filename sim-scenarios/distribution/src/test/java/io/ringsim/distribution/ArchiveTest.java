@@ -138,18 +138,23 @@ class ArchiveTest {
     /** JDK 17 archives no class of a jar whose path has a space. */
     @Test
     void theFirstRunCreatesTheClassArchiveInTheUsersCacheAfterItsResult() throws Exception {
+        // The fake nice keeps the normal priority. At a lower one, concurrent tests can starve the job for minutes.
         assertThat(run("""
             mkdir -p ../../plain/lib && ln ringsim ../../plain && ln lib/ringsim.jar ../../plain/lib && cd ../../plain
+            mkdir fakes && printf '%s\\n' '#!/bin/sh' 'echo "nice was used" > nice.log' 'exec "$@"' > fakes/nice
+            chmod +x fakes/nice && export PATH="$PWD/fakes:$PATH"
             export XDG_CACHE_HOME="$PWD/../cache" RINGSIM_JAVA_OPTS=-Xlog:class+load
             ./ringsim run bootstrap | grep -e 'bootstrap: passed' -e 'cli.Commands source'
             ls ../cache/ringsim | grep -c 'jsa$' || :
             until ls ../cache/ringsim | grep 'jsa$'; do sleep 1; done
+            cat nice.log
             ./ringsim version | grep 'cli.Commands source'
             RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
             """))
                 .containsSubsequence(
                         "source: file:",
                         "passed (profile ringsim, seed 42)\n0\n",
+                        "nice was used",
                         "source: shared objects file",
                         "source: file:");
     }
