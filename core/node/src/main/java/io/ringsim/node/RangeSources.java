@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -89,12 +90,22 @@ record RangeSources(
     /** Returns the ranges of other nodes whose last replica the later entry removes or replaces. */
     List<TokenRange> orphanedRanges(ReplicationStrategy strategy) {
         var ring = oldView.ring();
-        return ring.nodes().stream()
-                .filter(node -> isGone(node) && (!view.ring().isMember(node) || statusOf(node) == Status.HIBERNATE))
+        return goneNodes().stream()
+                .filter(ring::isMember)
+                .filter(node -> !view.ring().isMember(node) || statusOf(node) == Status.HIBERNATE)
                 .flatMap(node -> strategy.rangesOf(ring, node).stream())
                 .filter(range -> strategy.replicas(ring, range.right()).stream().allMatch(this::isGone))
                 .filter(range -> !isReplica(view, strategy, range.right()))
                 .toList();
+    }
+
+    /** Returns the nodes that are gone. Every node calls this for every entry, so it must not scan the whole ring. */
+    private SortedSet<NodeId> goneNodes() {
+        var nodes = new TreeSet<>(view.replacing().values());
+        entry.topology().placements().forEach(placement -> nodes.add(placement.node()));
+        entry.topology().departures().forEach(departure -> nodes.add(departure.node()));
+        nodes.removeIf(node -> !isGone(node));
+        return nodes;
     }
 
     private Status statusOf(NodeId node) {
