@@ -115,7 +115,10 @@ record RangeSources(
                 .orElse(Status.NORMAL);
     }
 
-    /** Returns whether a node's data is lost to the ring, because the node is being, or has been, removed or replaced. */
+    /**
+     * Returns whether a node's data is lost to the ring, because the node is being, or has been, removed or replaced.
+     * {@link #goneNodes} takes its candidates from the same three collections, so a new reason must be added there too.
+     */
     private boolean isGone(NodeId node) {
         var status = statusOf(node);
         var eviction = entry.topology()
