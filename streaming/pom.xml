@@ -10,7 +10,7 @@
 
   <artifactId>ringsim-streaming</artifactId>
   <name>ringsim-streaming</name>
-  <description>Stream sessions, which transfer SSTables between nodes and file sets between cluster members.</description>
+  <description>Stream sessions, which transfer SSTables between nodes.</description>
 
   <properties>
     <ringsim.module>io.ringsim.streaming</ringsim.module>
@@ -45,38 +45,5 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.google.jimfs</groupId>
-      <artifactId>jimfs</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>agent | ${ringsim.excluded.tag}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>with-agent</id>
-            <phase>${ringsim.test.phase}</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>agent</groups>
-              <reportNameSuffix>agent</reportNameSuffix>
-              <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}"</argLine>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -43,13 +43,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Only CacheRingTest needs this. -->
-      <groupId>io.ringsim</groupId>
-      <artifactId>ringsim-gossip</artifactId>
-      <version>0.1.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <version>5.14.4</version>

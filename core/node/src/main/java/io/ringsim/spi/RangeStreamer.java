@@ -139,10 +139,6 @@ public interface RangeStreamer {
          * This node has regained a range of the session, and is still setting aside its outdated data of that range.
          */
         RANGE_SUSPENDED,
-        /** The source of a file transfer does not offer the requested set of files. */
-        NOT_OFFERED,
-        /** The source of a file transfer cannot list or read its files. */
-        SOURCE_FAILED,
         /** The plan was cancelled. */
         CANCELLED,
         /** Any other cause, such as a timeout or a lost connection. */

@@ -38,11 +38,11 @@ public final class ClusterLayer implements MembershipLayer {
     }
 
     /**
-     * Creates the layer, and spawns its registry as a child named after the layer: {@code ring-cluster} by default. When
-     * the parent stops, so do the layer and its membership actors, and the other hosts mark its nodes down. The layer
-     * can be created again at once; its nodes then need higher generations.
+     * Creates the layer, and spawns its registry as a child named {@code ring-cluster}. When the parent stops, so do the
+     * layer and its membership actors, and the other hosts mark its nodes down. The layer can be created again at once;
+     * its nodes then need higher generations.
      *
-     * <p>In a cluster, the first layer of each name also starts two system actors, which replicate the node states until
+     * <p>In a cluster, the first layer also starts two system actors, which replicate the node states until
      * the actor system terminates.
      *
      * @throws IllegalArgumentException if this cluster member lacks the role that the settings name
@@ -52,8 +52,7 @@ public final class ClusterLayer implements MembershipLayer {
             DistributedDataReplication.requireRole(parent.getSystem(), settings.role());
         }
         var index = new NodeIndex();
-        return new ClusterLayer(
-                index, parent.spawn(HostRegistry.create(index, settings), settings.name() + "-cluster"));
+        return new ClusterLayer(index, parent.spawn(HostRegistry.create(index, settings), "ring-cluster"));
     }
 
     /**

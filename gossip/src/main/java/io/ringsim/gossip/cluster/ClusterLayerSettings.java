@@ -5,7 +5,6 @@ import java.time.Duration;
 /**
  * The settings for replicating node states between hosts.
  *
- * @param name the name of the layer; layers with different names are independent, even in one actor system
  * @param role the Akka Cluster role of the members that may run the layer, or the empty string for all members
  * @param keys the number of top-level Distributed Data keys over which nodes are hashed; must be the same on all hosts
  * @param updateInterval the minimum time between the batches of changes that a host publishes
@@ -17,7 +16,6 @@ import java.time.Duration;
  * @param leftExpiry how long the state of a node that has left is kept (3 days in Cassandra)
  */
 public record ClusterLayerSettings(
-        String name,
         String role,
         int keys,
         Duration updateInterval,
@@ -36,7 +34,6 @@ public record ClusterLayerSettings(
     /** Returns settings that suit up to about 10,000 nodes. */
     public static ClusterLayerSettings defaults() {
         return new ClusterLayerSettings(
-                /* name= */ "ring",
                 /* role= */ "",
                 /* keys= */ 64,
                 /* updateInterval= */ Duration.ofMillis(200),
@@ -46,15 +43,9 @@ public record ClusterLayerSettings(
                 /* leftExpiry= */ Duration.ofDays(3));
     }
 
-    /** Returns a copy with another name, which must be valid as part of an actor's name. */
-    public ClusterLayerSettings withName(String newName) {
-        return new ClusterLayerSettings(
-                newName, role, keys, updateInterval, updateEntries, updateBytes, failedBootstrapTimeout, leftExpiry);
-    }
-
     /** Returns a copy in which only members with the role take part; all members if the role is empty. */
     public ClusterLayerSettings withRole(String newRole) {
         return new ClusterLayerSettings(
-                name, newRole, keys, updateInterval, updateEntries, updateBytes, failedBootstrapTimeout, leftExpiry);
+                newRole, keys, updateInterval, updateEntries, updateBytes, failedBootstrapTimeout, leftExpiry);
     }
 }

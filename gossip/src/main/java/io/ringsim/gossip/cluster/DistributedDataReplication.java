@@ -10,36 +10,34 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.ClusterEvent;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
-import io.ringsim.ring.NodeId;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Attaches a registry to the {@link ReplicatorGuardian} of its layer, and subscribes it to Akka Cluster's membership events.
+ * Attaches a registry to the {@link ReplicatorGuardian} of its actor system, and subscribes it to Akka Cluster's membership events.
  */
 final class DistributedDataReplication implements Replication {
-    private static final ExtensionId<Guardians> GUARDIANS = new ExtensionId<>() {
+    private static final ExtensionId<Guardian> GUARDIAN = new ExtensionId<>() {
         @Override
-        public Guardians createExtension(ActorSystem<?> system) {
-            return new Guardians((ExtendedActorSystem) Adapter.toClassic(system));
+        public Guardian createExtension(ActorSystem<?> system) {
+            return new Guardian((ExtendedActorSystem) Adapter.toClassic(system));
         }
     };
 
-    /** The guardians of one actor system. They are system actors, because their paths must be the same on all hosts. */
-    private static final class Guardians implements Extension {
+    /** The guardian of one actor system. It is a system actor, because its path must be the same on all hosts. */
+    private static final class Guardian implements Extension {
         private final ExtendedActorSystem system;
-        private final Map<String, ActorRef> byLayer = new TreeMap<>();
+        private @Nullable ActorRef actor;
 
-        Guardians(ExtendedActorSystem system) {
+        Guardian(ExtendedActorSystem system) {
             this.system = system;
         }
 
-        synchronized ActorRef getOrStart(ClusterLayerSettings layer) {
-            return byLayer.computeIfAbsent(
-                    layer.name(),
-                    name -> system.systemActorOf(
-                            ReplicatorGuardian.props(layer.role()), "ringsim-" + name + "-states"));
+        synchronized ActorRef getOrStart(String role) {
+            if (actor == null) {
+                actor = system.systemActorOf(ReplicatorGuardian.props(role), "ringsim-ring-states");
+            }
+            return actor;
         }
     }
 
@@ -53,7 +51,7 @@ final class DistributedDataReplication implements Replication {
         var members = registry.messageAdapter(ClusterEvent.MemberEvent.class, HostRegistry.MemberChanged::new);
         cluster.subscriptions().tell(Subscribe.create(members, ClusterEvent.MemberEvent.class));
         sender = Adapter.toClassic(registry.getSelf());
-        guardian = GUARDIANS.apply(registry.getSystem()).getOrStart(settings);
+        guardian = GUARDIAN.apply(registry.getSystem()).getOrStart(settings.role());
         guardian.tell(new ReplicatorGuardian.Attach(settings), sender);
     }
 
@@ -72,10 +70,5 @@ final class DistributedDataReplication implements Replication {
     @Override
     public void publish(List<Entry> entries) {
         guardian.tell(new ReplicatorGuardian.Publish(entries), sender);
-    }
-
-    @Override
-    public void exchange(NodeId node, List<Entry> changes) {
-        guardian.tell(new ReplicatorGuardian.Exchange(node, changes), sender);
     }
 }

@@ -17,13 +17,11 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * and delivers remote changes to each local {@link HostedMember} as a {@link MembershipSnapshot}. A node is up if it is
  * active and its host is reachable.
  *
- * <p>The registry also evicts expired states and failed bootstraps, and serves {@link NodeClaims}, whose nodes have no
- * membership actor.
+ * <p>The registry also evicts expired states and failed bootstraps.
  */
 final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     /** The time for which changes are batched into one snapshot, because each snapshot goes to every local node. */
@@ -46,9 +43,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     AnnounceRemoval,
                     Evict,
                     WithdrawJoin,
-                    Observe,
-                    Exchange,
-                    Exchanged,
                     Stopped,
                     Replicated,
                     InitialRead,
@@ -78,19 +72,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     /** Evicts the joining state that a local node announced before its restart. */
     record WithdrawJoin(NodeId node) implements Command {}
-
-    /** Subscribes to the state of all nodes, and to the completion of each {@link Exchange}. */
-    record Observe(ActorRef<NodeClaims.Event> observer) implements Command {}
-
-    /**
-     * Changes the entry of a node that has no membership actor, and exchanges it with the reachable hosts.
-     *
-     * @param change computes the new entry, if any, from the known entry and the local host
-     */
-    record Exchange(NodeId node, BiFunction<Optional<Entry>, Incarnation, Optional<Entry>> change) implements Command {}
-
-    /** The value that an exchange has read. */
-    record Exchanged(EndpointStates states) implements Command {}
 
     /** The membership actor of a local node has stopped. */
     private record Stopped(NodeId node, ActorRef<HostedMember.Message> member) implements Command {}
@@ -133,7 +114,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private final Outbox outbox;
     private final SortedMap<NodeId, Entry> entries = new TreeMap<>();
     private final SortedMap<NodeId, LocalNode> localNodes = new TreeMap<>();
-    private final List<ActorRef<NodeClaims.Event>> observers = new ArrayList<>();
 
     /**
      * The members that local nodes saved in their last run. They are held here until the initial read of the cluster's
@@ -172,9 +152,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                 .onMessage(AnnounceRemoval.class, this::onAnnounceRemoval)
                 .onMessage(Evict.class, this::onEvict)
                 .onMessage(WithdrawJoin.class, withdraw -> onWithdrawJoin(withdraw.node()))
-                .onMessage(Observe.class, this::onObserve)
-                .onMessage(Exchange.class, this::onExchange)
-                .onMessage(Exchanged.class, this::onExchanged)
                 .onMessage(Stopped.class, this::onStopped)
                 .onMessage(Replicated.class, replicated -> onReplicated(replicated.states()))
                 .onMessage(InitialRead.class, this::onInitialRead)
@@ -299,35 +276,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     .ifPresent(dead -> putAndReplicate(present.withRemoval(dead, expiresAtMillis(dead))));
         }
         return this;
-    }
-
-    private Behavior<Command> onObserve(Observe observe) {
-        observers.add(observe.observer());
-        return onSnapshotDue();
-    }
-
-    private Behavior<Command> onExchange(Exchange exchange) {
-        var knownEntry = Optional.ofNullable(entries.get(exchange.node()));
-        var newEntry = exchange.change().apply(knownEntry, replication.localHost());
-        replication.exchange(exchange.node(), newEntry.stream().toList());
-        return this;
-    }
-
-    private Behavior<Command> onExchanged(Exchanged exchanged) {
-        onReplicated(exchanged.states());
-        onSnapshotDue();
-        observers.forEach(observer -> observer.tell(new NodeClaims.Completed()));
-        return this;
-    }
-
-    private NodeClaims.View claimsView() {
-        var nodes = new TreeMap<NodeId, NodeClaims.Claim>();
-        for (var entry : entries.values()) {
-            if (entry instanceof Present present) {
-                nodes.put(entry.node(), NodeClaims.Claim.of(present, replication.localHost(), hosts));
-            }
-        }
-        return new NodeClaims.View(nodes);
     }
 
     private long expiresAtMillis(Endpoint endpoint) {
@@ -535,15 +483,12 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     }
 
     /**
-     * Sends the accumulated changes to all local nodes in one snapshot, and the current view to the observers. Also
-     * starts or cancels the eviction timer of each joining node that has gone down or is no longer down.
+     * Sends the accumulated changes to all local nodes in one snapshot. Also starts or cancels the eviction timer of
+     * each joining node that has gone down or is no longer down.
      */
     private Behavior<Command> onSnapshotDue() {
         var snapshot = snapshotBuilder.buildNext(entries.values(), hosts);
         localNodes.values().forEach(local -> local.member().tell(snapshot));
-        if (isDiscoveryComplete) {
-            observers.forEach(observer -> observer.tell(claimsView()));
-        }
         snapshotBuilder
                 .newlyDownJoiners()
                 .forEach(node ->

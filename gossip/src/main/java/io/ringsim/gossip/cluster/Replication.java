@@ -1,12 +1,10 @@
 package io.ringsim.gossip.cluster;
 
 import akka.actor.ExtendedActorSystem;
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.ClusterActorRefProvider;
-import io.ringsim.ring.NodeId;
 import java.util.List;
 
 /** Replicates a host registry's entries to and from the other hosts. */
@@ -18,12 +16,6 @@ interface Replication {
     void publish(List<Entry> entries);
 
     /**
-     * Writes a node's changes to the reachable hosts, reads the node from them, and sends the registry
-     * {@link HostRegistry.Exchanged}. Hosts that do not respond in time receive the changes by gossip.
-     */
-    void exchange(NodeId node, List<Entry> changes);
-
-    /**
      * Returns Distributed Data replication if the actor system uses Akka Cluster, and a no-op implementation otherwise.
      */
     static Replication of(ActorContext<HostRegistry.Command> registry, ClusterLayerSettings settings) {
@@ -31,9 +23,7 @@ interface Replication {
             return new DistributedDataReplication(registry, settings);
         }
         registry.getSelf().tell(new HostRegistry.InitialRead(EndpointStates.NONE, /* isLast= */ true));
-        return standalone(
-                registry.getSelf(),
-                new Incarnation(registry.getSystem().address().toString(), /* uid= */ 0));
+        return standalone(new Incarnation(registry.getSystem().address().toString(), /* uid= */ 0));
     }
 
     static boolean isClustered(ActorSystem<?> system) {
@@ -41,7 +31,7 @@ interface Replication {
                 && extended.provider() instanceof ClusterActorRefProvider;
     }
 
-    private static Replication standalone(ActorRef<HostRegistry.Command> registry, Incarnation localHost) {
+    private static Replication standalone(Incarnation localHost) {
         return new Replication() {
             @Override
             public Incarnation localHost() {
@@ -50,11 +40,6 @@ interface Replication {
 
             @Override
             public void publish(List<Entry> entries) {}
-
-            @Override
-            public void exchange(NodeId node, List<Entry> changes) {
-                registry.tell(new HostRegistry.Exchanged(EndpointStates.of(changes)));
-            }
         };
     }
 }

@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -37,7 +36,7 @@ import java.util.stream.IntStream;
  * {@link HostRegistry}, and reports to the registry which hosts are {@linkplain HostReachability unreachable}. The
  * guardian outlives the registry, and marks the registry's nodes as stopped when the registry terminates.
  *
- * <p>The replicator learns only about cluster members that run a replicator for the same layer. Guardians find each
+ * <p>The replicator learns only about cluster members that run such a replicator. Guardians find each
  * other with a handshake:
  *
  * <ol>
@@ -52,7 +51,7 @@ import java.util.stream.IntStream;
  */
 final class ReplicatorGuardian extends AbstractActorWithTimers {
     /**
-     * The timeout of each read or write, and of the wait for probe replies before an initial read. After a timeout, the
+     * The timeout of each read, and of the wait for probe replies before an initial read. After a timeout, the
      * host continues with the entries that it has locally.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -69,11 +68,8 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     /** Replicates entries of the sender, an attached registry. */
     record Publish(List<Entry> entries) implements NoSerializationVerificationNeeded {}
 
-    /** Runs {@link Replication#exchange} for the sender, an attached registry. */
-    record Exchange(NodeId node, List<Entry> changes) implements NoSerializationVerificationNeeded {}
-
-    /** The request context of a read: the registry, and the message that it receives for the value. */
-    private record ReadContext(ActorRef registry, Function<EndpointStates, HostRegistry.Command> reply) {}
+    /** The request context of an initial read. */
+    private record ReadContext(ActorRef registry, RegistryState state) {}
 
     private enum Signal implements NoSerializationVerificationNeeded {
         PROBE_DUE,
@@ -174,7 +170,6 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         return receiveBuilder()
                 .match(Attach.class, attach -> onAttach(attach.settings()))
                 .match(Publish.class, publish -> onPublish(publish.entries()))
-                .match(Exchange.class, this::onExchange)
                 .match(Terminated.class, terminated -> onRegistryStopped(terminated.actor()))
                 .match(MemberEvent.class, this::onMemberEvent)
                 .match(ReachabilityChanged.class, this::onReachabilityChanged)
@@ -206,28 +201,6 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         write(registry, entries);
     }
 
-    /** Writes the changes of an exchange, if it has any, and then reads the node's key; see {@link #onUpdateReply}. */
-    private void onExchange(Exchange exchange) {
-        var registry = Objects.requireNonNull(registries.get(getSender()));
-        var key = registry.keys.get(registry.keyIndexOf(exchange.node()));
-        var reader = new ReadContext(getSender(), HostRegistry.Exchanged::new);
-        if (exchange.changes().isEmpty()) {
-            read(key, readConsistency(), reader);
-            return;
-        }
-        registry.track(exchange.changes());
-        int peerCount = peers.reachablePeerCount();
-        var consistency = peerCount == 0 ? Replicator.writeLocal() : new Replicator.WriteTo(peerCount + 1, TIMEOUT);
-        replicator.tell(
-                new Replicator.Update<>(
-                        key,
-                        EndpointStates.NONE,
-                        consistency,
-                        Optional.<Object>of(reader),
-                        states -> states.withEntries(exchange.changes())),
-                getSelf());
-    }
-
     private void onRegistryStopped(ActorRef stopped) {
         var registry = Objects.requireNonNull(registries.remove(stopped));
         awaitingInitialRead.remove(stopped);
@@ -251,16 +224,8 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 getSelf()));
     }
 
-    /**
-     * Starts the read that follows the write of an exchange, which is the only write with a request context. If the
-     * write did not succeed, only the local replica is read. Failures other than timeouts are logged.
-     */
     private void onUpdateReply(Replicator.UpdateResponse<?> reply) {
-        boolean isSuccess = reply instanceof Replicator.UpdateSuccess;
-        reply.getRequest()
-                .ifPresent(reader -> read(
-                        reply.key(), isSuccess ? readConsistency() : Replicator.readLocal(), (ReadContext) reader));
-        if (!isSuccess && !(reply instanceof Replicator.UpdateTimeout)) {
+        if (!(reply instanceof Replicator.UpdateSuccess)) {
             Logging.getLogger(getContext().getSystem(), this)
                     .error("Distributed Data failed to replicate this host's node states: {}", reply);
         }
@@ -362,7 +327,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     }
 
     /**
-     * Completes the handshake, and counts the member as a peer for reads and writes. The member is not counted earlier,
+     * Completes the handshake, and counts the member as a peer for reads. The member is not counted earlier,
      * because its replicator ignores reads from a host that it has not accepted.
      */
     private void onAccepted(long peerUid) {
@@ -403,7 +368,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         getTimers().cancel(Signal.PROBES_TIMED_OUT);
         var consistency = readConsistency();
         awaitingInitialRead.forEach((actor, registry) -> {
-            var reader = new ReadContext(actor, registry::onKeyRead);
+            var reader = new ReadContext(actor, registry);
             registry.keys.forEach(key -> read(key, consistency, reader));
         });
         awaitingInitialRead.clear();
@@ -426,7 +391,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
             var states = reply instanceof Replicator.GetSuccess<?> success
                     ? (EndpointStates) success.dataValue()
                     : EndpointStates.NONE;
-            reader.registry().tell(reader.reply().apply(states), getSelf());
+            reader.registry().tell(reader.state().onKeyRead(states), getSelf());
         }
     }
 }

@@ -84,7 +84,7 @@ final class ReplicatorPeers {
                 .allMatch(member -> absent.contains(uid(member)));
     }
 
-    int reachablePeerCount() {
+    private int reachablePeerCount() {
         return (int)
                 reachableMembers().filter(member -> peers.contains(uid(member))).count();
     }

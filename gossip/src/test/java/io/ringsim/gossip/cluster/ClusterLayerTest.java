@@ -157,7 +157,6 @@ class ClusterLayerTest {
     @Test
     void aLateHostLearnsAllNodesExceptEvictedOnes() {
         var settings = new ClusterLayerSettings(
-                "ring",
                 "",
                 SETTINGS.keys(),
                 SETTINGS.updateInterval(),

@@ -169,17 +169,6 @@ class GuestLayerTest {
         assertThat(new Guest(late.get(1), "b", STORE).discovers()).containsExactly("a");
     }
 
-    @Test
-    void layersWithDifferentNamesShareNoNodes() {
-        var hosts = members("store", "store");
-        new Guest(hosts.get(0), "a", STORE).discovers();
-        new Guest(hosts.get(0), "x", STORE.withName("other")).discovers();
-
-        assertThat(new Guest(hosts.get(1), "b", STORE).discovers()).containsExactly("a");
-        assertThat(new Guest(hosts.get(1), "y", STORE.withName("other")).discovers())
-                .containsExactly("x");
-    }
-
     private int actorsOf(ActorSystem<?> host) {
         var system = (akka.actor.ExtendedActorSystem) Adapter.toClassic(host);
         return Stream.of(system.guardian(), system.systemGuardian())

@@ -46,7 +46,6 @@ class OutboxTest {
     private static ClusterLayerSettings settings(int entries, long bytes) {
         var defaults = ClusterLayerSettings.defaults();
         return new ClusterLayerSettings(
-                "ring",
                 "",
                 defaults.keys(),
                 Duration.ofMillis(200),

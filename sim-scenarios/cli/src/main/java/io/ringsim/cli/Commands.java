@@ -13,7 +13,6 @@ import io.ringsim.cli.host.ServeCommand;
 import io.ringsim.cli.host.UpCommand;
 import io.ringsim.cli.plan.ImportCommand;
 import io.ringsim.cli.plan.PlanCommand;
-import io.ringsim.cli.plan.ProgressCommand;
 import io.ringsim.cli.plan.ReplicasCommand;
 import io.ringsim.cli.plan.RingCommand;
 import io.ringsim.cli.plan.TokenCommand;
@@ -100,7 +99,6 @@ public final class Commands {
                     List.of(
                             PlanCommand.class,
                             RingCommand.class,
-                            ProgressCommand.class,
                             TokenCommand.class,
                             ReplicasCommand.class,
                             ImportCommand.class)),

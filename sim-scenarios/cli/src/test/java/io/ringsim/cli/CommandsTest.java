@@ -159,7 +159,7 @@ class CommandsTest {
     static Stream<String> examplesWithFiles() {
         return everyCommand()
                 .filter(path -> !path.isEmpty()
-                        && List.of("plan", "ring", "replicas", "progress", "token", "validate")
+                        && List.of("plan", "ring", "replicas", "token", "validate")
                                 .contains(path.get(0)))
                 .map(path -> CommandResult.with((String.join(" ", path) + " --help").split(" "))
                         .out())

@@ -12,14 +12,8 @@ import akka.cluster.typed.Cluster;
 import akka.stream.javadsl.Source;
 import io.ringsim.data.Bytes;
 import io.ringsim.host.RingException.Kind;
-import io.ringsim.membership.RingMembership;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.RingEvent;
-import io.ringsim.streaming.files.FileSet;
-import io.ringsim.streaming.files.FileStreaming;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The extension in an application's cluster without downing, whose oldest member and only seed stores no data. */
 @Tag("agent")
@@ -244,25 +237,6 @@ class ClusteredRingTest {
         members.runFor(10);
 
         assertThat(members.await(host.state()).nodes().get(0).generation()).isGreaterThan(before);
-        assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
-    }
-
-    @Tag("full")
-    @Test
-    void fileStreamingAndMembershipRunBesideTheRing(@TempDir Path directory) throws IOException {
-        startRing();
-        var source = Files.createDirectory(directory.resolve("source"));
-        Files.writeString(source.resolve("prices"), "tea 3");
-        var member = stores.get(0);
-
-        FileStreaming.get(member).offer("prices", FileSet.directory(source));
-        members.await(FileStreaming.get(web)
-                .fetch("prices", member.address(), FileSet.directory(directory.resolve("copy")))
-                .result());
-        members.await(RingMembership.get(member).join("cache-1", 4));
-
-        assertThat(directory.resolve("copy/prices")).hasContent("tea 3");
-        assertThat(RingMembership.get(member).ring().nodes()).containsExactly("cache-1");
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 

@@ -9,7 +9,6 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.storage.sized.InitialFiles;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -147,9 +146,7 @@ public final class ClusterFiles {
             throw BadInputException.in(
                     source.name(),
                     "is " + type + ", which --with does not read",
-                    type == InputFileType.NETSTATS
-                            ? "use ringsim progress " + ShellWord.quote(source.name())
-                            : "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, ls -l, or nodetool tablestats, listsnapshots, status or version");
+                    "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, ls -l, or nodetool tablestats, listsnapshots, status or version");
         }
     }
 

@@ -31,12 +31,10 @@ import org.junit.jupiter.api.Test;
 class ApiExamplesTest {
     private static final List<String> ENTRY_POINTS = List.of(
             "CallHistory",
-            "FileStreaming",
             "HostSettings",
             "Plugin",
             "Ring",
             "RingHost",
-            "RingMembership",
             "RingScenario",
             "RingTest",
             "SimulatedRing",

@@ -335,7 +335,6 @@ class ArchitectureTest {
         operation: RangeStreamer$Prepared RangeStreamer$Progress
         run: Node$Diverged Node$Streamed Node$StreamedForPeer
         streaming: RangeStreamer$Finished
-        streaming.files: StreamStore$Discard StreamStore$Expect StreamStore$Open StreamStore$Receive
         """;
 
     /**

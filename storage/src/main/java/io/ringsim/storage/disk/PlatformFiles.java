@@ -24,7 +24,7 @@ public final class PlatformFiles {
     }
 
     /** Returns whether the file system of a path has POSIX permissions. */
-    public static boolean isPosix(Path path) {
+    static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
@@ -47,7 +47,7 @@ public final class PlatformFiles {
      * Fsyncs a directory. Windows and some custom file systems cannot open a directory. On those, this method only checks
      * that the directory exists.
      */
-    public static void syncDirectory(Path directory) throws IOException {
+    static void syncDirectory(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(/* metaData= */ true);
         } catch (FileSystemException cannotOpen) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The answers of {@code ring}, {@code import} and {@code progress} to text that operators pasted. */
+/** The answers of {@code ring} and {@code import} to text that operators pasted. */
 class PastedInputsTest {
     private static final String ELEVEN = "11-status-r-fqdn-joining-4.0";
     private static final String ONE_DOWN = "36-kubectl-one-down-masked-ids";
@@ -63,13 +63,8 @@ class PastedInputsTest {
             ring | 39-restored-node-owns-0 | 0 | holds 23.6 GiB but owns 0%
             ring | 47-three-zones-before-a-join-5.0 | 0 | The load of 127.0.0.3 is 125 KiB & stale
             import status | 39-restored-node-owns-0 | 0 | AwsPune: 0 & capacity: unknown
-            progress | 12-netstats-joining-4.0 | 0 | 12.4% done, 929 GiB of 7.31 TiB. At least 8h42m
-            progress | 48-netstats-twice-leaving-5.0 | 0 | About 27s remaining & 49.5%
-            progress | 49-netstats-two-waiting-5.0 | 0 | About 17s remaining & 0 B/s waiting
-            progress | 50-scylla-netstats-totals-unknown | 0 | running, 8.45 GiB done & time remaining are unknown
             ring | 51-status-one-node-emptier | 0 | than 10.8.0.1. Old data cannot explain & repair or rebuild
             ring | 52-status-without-keyspace | 0 | RF 3 (a guess & may describe a system keyspace & nodetool status KEYSPACE
-            progress | 35-effective-rf2-1.1 | 2 | is the output of nodetool ring
             """)
     void answersTheOperatorsQuestion(String command, String name, int exitCode, String phrases) {
         var ran = CommandResult.with(Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(input(name)))
@@ -214,40 +209,5 @@ class PastedInputsTest {
                 + "' }\nkeyspaces: {}";
 
         assertThat(text(CommandResult.piped(scenario, "ring", "-"))).contains("11 nodes.", "all 11 shares match");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            23:59:00 | 00:01:00 | 200 | About 4m remaining
-            Mon Dec 28 11:00:00 AM UTC 2026 | Tue Dec 29 01:00:00 PM UTC 2026 | 250 | About 1d2h remaining
-            2026-01-01T10:00:00Z | 2026-01-01T10:05:00Z | 100 | 1 session made no progress in 5m
-            10:00:00 | 10:05:00 | 50 | put the older output first
-            """)
-    void measuresTheRateBetweenTwoOutputs(String first, String second, int done, String phrase) {
-        String output =
-                "\nMode: JOINING\n /10.0.0.1:7000\n Receiving 4 files, 400 bytes total. Already received 1 files, ";
-
-        assertThat(text(CommandResult.piped(
-                        first + output + "100 bytes total\n" + second + output + done + " bytes total",
-                        "progress",
-                        "-")))
-                .contains(phrase);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"100/100, waiting", "100/300, stalled"})
-    void aSessionThatSendsNothingWaitsForItsTurnOnlyBetweenFiles(String file, String state) {
-        String output = """
-            %s
-            Mode: LEAVING
-             /10.0.0.1
-              Sending 2 files, 400 bytes total. Already sent 0 files, 100 bytes total
-               a-Data.db %s bytes(33%%) sent to idx:0/10.0.0.1
-             /10.0.0.2
-              Sending 1 files, 400 bytes total. Already sent 0 files, %d bytes total
-            """;
-        String paste = output.formatted("10:00:00", file, 100) + output.formatted("10:01:00", file, 200);
-
-        assertThat(text(CommandResult.piped(paste, "progress", "-"))).contains("0 B/s " + state);
     }
 }
