@@ -32,15 +32,6 @@
       <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-persistence-typed_${ringsim.scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-persistence-cassandra_${ringsim.scala.binary}</artifactId>
-      <scope>compile</scope>
-    </dependency>
-    <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-importer</artifactId>
       <type>test-jar</type>
@@ -77,13 +68,10 @@
               <outputFile>${ringsim.root}/sim-scenarios/target/ringsim-bench.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
-                <!-- ringsim.jar has the rest of Akka. -->
+                <!-- ringsim.jar has the other dependencies. -->
                 <includes>
                   <include>io.ringsim:*</include>
                   <include>org.rocksdb:*</include>
-                  <include>*:akka-persistence*</include>
-                  <include>*:akka-stream-typed*</include>
-                  <include>*:akka-stream-alpakka*</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -97,9 +85,6 @@
                 </filter>
               </filters>
               <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>reference.conf</resource>
-                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
               </transformers>
             </configuration>

@@ -1,17 +1,11 @@
 package io.ringsim.bench;
 
-import io.ringsim.bench.cql.CqlBench;
-import io.ringsim.bench.cql.EmbeddingBench;
-import io.ringsim.bench.cql.HintsBench;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.TimeBudget;
-import io.ringsim.bench.membership.GossipBench;
 import io.ringsim.bench.runtime.RuntimeBench;
 import io.ringsim.bench.simulator.PlanBench;
-import io.ringsim.bench.simulator.RecordBench;
 import io.ringsim.bench.simulator.SweepBench;
 import io.ringsim.bench.storage.StorageBench;
-import io.ringsim.bench.streaming.SlowReceiverBench;
 import io.ringsim.bench.streaming.StreamingBench;
 import io.ringsim.cli.BenchCommand;
 import io.ringsim.cli.terminal.Shell;
@@ -38,12 +32,7 @@ public final class Benchmarks implements BenchCommand.Provider {
                 new PlanBench(),
                 new StorageBench(budget),
                 new StreamingBench(budget),
-                new GossipBench(),
-                new SweepBench(budget),
-                new RecordBench(budget),
-                new CqlBench(budget),
-                new HintsBench(),
-                new EmbeddingBench(budget));
+                new SweepBench(budget));
     }
 
     @Override
@@ -64,19 +53,6 @@ public final class Benchmarks implements BenchCommand.Provider {
                 .findFirst()
                 .orElseThrow(() ->
                         BadInputException.in("NAME", "unknown benchmark " + name, Suggestion.remedy(name, names)));
-        if (request.slowReceiver()) {
-            return slowReceiver(bench, request.full());
-        }
         return request.full() ? bench.full().orElse(bench) : bench;
-    }
-
-    private static Bench slowReceiver(Bench bench, boolean full) {
-        if (full || !(bench instanceof StreamingBench)) {
-            throw BadInputException.in(
-                    "--slow-receiver",
-                    "applies only to the streaming benchmark, and not together with --full",
-                    "run bench streaming --slow-receiver");
-        }
-        return new SlowReceiverBench();
     }
 }

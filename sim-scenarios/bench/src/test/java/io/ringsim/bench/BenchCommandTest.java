@@ -24,18 +24,10 @@ class BenchCommandTest {
 
     @Test
     void anUnknownBenchmarkIsRejectedWithTheListOfBenchmarks() {
-        CommandResult ran = CommandResult.with("bench", "membership");
+        CommandResult ran = CommandResult.with("bench", "everything");
 
         assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err()).contains("unknown benchmark membership", "gossip");
-    }
-
-    @Test
-    void onlyStreamingHasASlowReceiver() {
-        CommandResult ran = CommandResult.with("bench", "storage", "--slow-receiver");
-
-        assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err()).contains("--slow-receiver", "applies only to the streaming benchmark");
+        assertThat(ran.err()).contains("unknown benchmark everything", "streaming");
     }
 
     @Tag("full")

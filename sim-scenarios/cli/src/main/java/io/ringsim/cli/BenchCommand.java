@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
                 "Runs a benchmark on this machine and shows each result next to its baseline, limit or target. Needs a checkout of the sources.",
         footer = {
             "",
-            "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only with --full, for which gossip needs about 4"
-                    + " more minutes and 2 GiB of heap. The benchmarks and their RocksDB baseline are"
+            "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only with --full."
+                    + " The benchmarks and their RocksDB baseline are"
                     + " not in ringsim.jar; they need a checkout of the sources, where ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
                     + " and the others report the median. JSON output has the worst, the median and the best round.",
             "",
@@ -31,8 +31,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ringsim bench runtime",
             "  ringsim bench plan --format json",
-            "  ringsim bench gossip --full",
-            "  ringsim bench streaming --slow-receiver"
+            "  ringsim bench streaming --full"
         })
 public final class BenchCommand implements Callable<Integer> {
     static final String UNAVAILABLE =
@@ -45,7 +44,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     /** The arguments of the command. */
-    public record Request(String name, boolean full, boolean slowReceiver, Format format) {}
+    public record Request(String name, boolean full, Format format) {}
 
     private final Shell shell;
 
@@ -54,20 +53,10 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Runs all rounds without a time limit, and adds the cases with 10,000 nodes.")
     private boolean full;
 
-    @Option(
-            names = "--slow-receiver",
-            description =
-                    "Measures the effect of a receiver with a slow disk on the sender, instead of streaming throughput."
-                            + " Needs about 3 minutes and 5 GiB of disk space.")
-    private boolean slowReceiver;
-
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    @Parameters(
-            paramLabel = "NAME",
-            description =
-                    "The benchmark: runtime, plan, storage, streaming, gossip, sweep, record, cql, hints or embedding.")
+    @Parameters(paramLabel = "NAME", description = "The benchmark: runtime, plan, storage, streaming or sweep.")
     private String name = "";
 
     BenchCommand(Shell shell) {
@@ -87,7 +76,7 @@ public final class BenchCommand implements Callable<Integer> {
             shell.printErr("ringsim bench: " + UNAVAILABLE);
             return ExitCode.ENVIRONMENT;
         }
-        provider.get().run(new Request(name, full, slowReceiver, output.format()), shell);
+        provider.get().run(new Request(name, full, output.format()), shell);
         return ExitCode.OK;
     }
 }

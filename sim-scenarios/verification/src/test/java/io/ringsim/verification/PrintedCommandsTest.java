@@ -229,7 +229,7 @@ class PrintedCommandsTest {
 
     /** Returns the benchmarks of the page in the nightly tier, and otherwise the first. */
     static List<String> benchmarks() throws IOException {
-        return Pattern.compile("\\./ringsim (bench [a-z]+(?: --slow-receiver)?)")
+        return Pattern.compile("\\./ringsim (bench [a-z]+)")
                 .matcher(Guide.read("docs/benchmarks.md").page())
                 .results()
                 .map(found -> found.group(1))

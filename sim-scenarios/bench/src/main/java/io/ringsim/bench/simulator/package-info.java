@@ -1,4 +1,4 @@
-/** Benchmarks of plans, seed sweeps and run recording. */
+/** Benchmarks of plans and seed sweeps. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.bench.simulator;

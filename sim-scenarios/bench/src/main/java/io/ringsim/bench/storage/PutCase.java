@@ -1,7 +1,6 @@
 package io.ringsim.bench.storage;
 
 import io.ringsim.bench.harness.Alternation;
-import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.Callers;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
@@ -57,27 +56,6 @@ public record PutCase(SampleRows rows, int callers, boolean durable) {
                 @Override
                 public void finish() {
                     baseline.close();
-                }
-            };
-        };
-    }
-
-    /** Returns the baseline for a single caller: one write and one fsync per row. */
-    Alternation.Load bare() {
-        return () -> {
-            var folder = BenchFolder.create("bare");
-            var file = PlainFile.reserve(rows, folder.path().resolve("bare"));
-            return new Alternation.Work() {
-                @Override
-                public long run() {
-                    PlainFile.appendEach(rows, file);
-                    return rows.count();
-                }
-
-                @Override
-                public void finish() {
-                    PlainFile.close(file);
-                    folder.close();
                 }
             };
         };

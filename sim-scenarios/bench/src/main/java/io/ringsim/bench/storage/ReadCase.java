@@ -3,8 +3,12 @@ package io.ringsim.bench.storage;
 import io.ringsim.bench.harness.Alternation;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.spi.Tracing;
+import io.ringsim.storage.engine.EngineSettings;
+import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.storage.table.MemtableLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
@@ -13,6 +17,12 @@ import java.util.SplittableRandom;
  */
 final class ReadCase implements AutoCloseable {
     private static final long BASELINE_MEMTABLE_BYTES = 1L << 30;
+    private static final EngineSettings NO_AUTOMATIC_FLUSH = EngineSettings.defaults()
+            .withSync(SyncMode.periodic())
+            .withMemtables(new MemtableLimits(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1)))
+            .withCompaction(PutCase.NO_COMPACTION)
+            .withMemory(Long.MAX_VALUE)
+            .withCleanupThreshold(1);
 
     private final SampleRows rows;
     private final int reads;
@@ -24,8 +34,8 @@ final class ReadCase implements AutoCloseable {
         this.rows = rows;
         this.reads = reads;
         var options = SampleRows.TABLE.options().withCompression(Compression.LZ4, blockBytes);
-        this.engine = RealEngine.open(SSTableCase.MANUAL, SampleRows.TABLE.withOptions(options));
-        engine.put(rows, 0, rows.count());
+        this.engine = RealEngine.open(NO_AUTOMATIC_FLUSH, SampleRows.TABLE.withOptions(options));
+        engine.put(rows);
         engine.flush();
         this.baseline = RocksDbBaseline.open(blockBytes, BASELINE_MEMTABLE_BYTES, /* sync= */ false);
         try {

@@ -3,7 +3,6 @@ package io.ringsim.bench.storage;
 import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.storage.disk.RealDisk;
@@ -25,7 +24,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** A storage engine with one table that uses the real disk and real threads. */
 @RealWorld("measures the real engine")
@@ -92,9 +90,9 @@ final class RealEngine implements AutoCloseable {
         return engine.table(SampleRows.TABLE.id());
     }
 
-    void put(SampleRows rows, int from, int to) {
+    void put(SampleRows rows) {
         try {
-            for (int i = from; i < to; i++) {
+            for (int i = 0; i < rows.count(); i++) {
                 engine.applyAndWait(rows.mutation(i));
             }
         } catch (IOException e) {
@@ -102,35 +100,11 @@ final class RealEngine implements AutoCloseable {
         }
     }
 
-    void syncLog() {
-        try {
-            engine.log().sync();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     void flush() {
-        await(callback -> engine.tables().flush(FlushReason.USER_FORCED, callback));
-    }
-
-    void compact() {
-        await(callback -> table().compactAll(callback));
-    }
-
-    void validate() {
-        var minimum = Partitioner.MURMUR3.minimum();
-        try {
-            table().merkleTree(new TokenRange(minimum, minimum));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void await(Consumer<Io.Outcome<Long>> work) {
-        var result = new CompletableFuture<Long>();
-        work.accept(Io.Outcome.of(result::complete, result::completeExceptionally));
-        result.join();
+        var flushed = new CompletableFuture<Long>();
+        engine.tables()
+                .flush(FlushReason.USER_FORCED, Io.Outcome.of(flushed::complete, flushed::completeExceptionally));
+        flushed.join();
     }
 
     @Override

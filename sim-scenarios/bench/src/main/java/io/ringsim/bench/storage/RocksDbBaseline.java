@@ -49,11 +49,6 @@ final class RocksDbBaseline implements AutoCloseable {
         }
     }
 
-    /** Returns whether RocksDB is on the class path. */
-    static boolean isAvailable() {
-        return ClassLoader.getSystemResource("org/rocksdb/RocksDB.class") != null;
-    }
-
     /**
      * Opens an empty database.
      *

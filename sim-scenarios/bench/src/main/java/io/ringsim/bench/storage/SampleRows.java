@@ -59,11 +59,6 @@ public final class SampleRows {
         return values[index];
     }
 
-    /** Returns the total size of all keys and values, in bytes. */
-    long bytes() {
-        return (long) count() * (KEY_BYTES + VALUE_BYTES);
-    }
-
     Mutation mutation(int index) {
         return Mutation.of(TABLE.id(), partition(index));
     }

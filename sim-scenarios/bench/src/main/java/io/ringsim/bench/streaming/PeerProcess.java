@@ -106,16 +106,6 @@ final class PeerProcess implements AutoCloseable {
         return ask("node " + directory.toAbsolutePath());
     }
 
-    /** Starts a node whose disk writes are throttled to the given rate. */
-    void startSlowNode(Path directory, long bytesPerSecond) {
-        ask("slow-node " + directory.toAbsolutePath() + " " + bytesPerSecond);
-    }
-
-    /** Returns the number of bytes that a node with a throttled disk has written. */
-    long writtenBy(String node) {
-        return ask("written " + node);
-    }
-
     /** Stops a node, and blocks until its store is closed. */
     void stop(String node) {
         ask("stop " + node);
@@ -141,11 +131,6 @@ final class PeerProcess implements AutoCloseable {
     /** Returns the CPU time that the child process has used. */
     long cpuNanos() {
         return ask("cpu");
-    }
-
-    /** Returns the used heap of the child process after a garbage collection. */
-    long heapBytes() {
-        return ask("heap");
     }
 
     private synchronized long ask(String request) {
@@ -179,12 +164,6 @@ final class PeerProcess implements AutoCloseable {
         return system.getProcessCpuTime();
     }
 
-    /** Returns the used heap of the current process after a garbage collection. */
-    static long ownHeapBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    }
-
     /** Returns the number of open file descriptors of the current process. */
     static long ownOpenFiles() {
         return ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
@@ -209,7 +188,6 @@ final class PeerProcess implements AutoCloseable {
         private final StreamingHost host;
         private final Throughput throughput;
         private final Map<String, StreamingHost.Node> nodes = new TreeMap<>();
-        private final Map<String, SlowFiles> slowFilesByNode = new TreeMap<>();
 
         private CommandLoop(StreamingHost host, Throughput throughput) {
             this.host = host;
@@ -231,7 +209,6 @@ final class PeerProcess implements AutoCloseable {
         private long execute(String[] words) {
             return switch (words[0]) {
                 case "cpu" -> ownCpuNanos();
-                case "heap" -> ownHeapBytes();
                 case "files" -> ownOpenFiles();
                 case "open" -> host.countOpenResources(node(words[1]));
                 case "stop" -> {
@@ -240,15 +217,6 @@ final class PeerProcess implements AutoCloseable {
                     yield 0;
                 }
                 case "node" -> startNodeIn(Path.of(words[1]));
-                case "slow-node" -> {
-                    var files = new SlowFiles(Long.parseLong(words[2]));
-                    var path = files.wrap(Path.of(words[1]));
-                    slowFilesByNode.put(String.valueOf(path.getFileName()), files);
-                    yield startNodeIn(path);
-                }
-                case "written" ->
-                    Objects.requireNonNull(slowFilesByNode.get(words[1]), words[1])
-                            .bytesWritten();
                 default -> throw new IllegalArgumentException("unknown command " + words[0]);
             };
         }
