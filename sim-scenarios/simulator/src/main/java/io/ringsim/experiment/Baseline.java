@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.MetricChange.Verdict;
 import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,9 +15,6 @@ import java.util.TreeSet;
 
 /** An earlier result, with which the scenarios of a command are compared. */
 public final class Baseline {
-    /** The metrics of a whole run, without those that mostly repeat another, such as {@code disk_used.end}. */
-    private static final String OVERALL_METRICS = "(?!streamed_out|skew)[^.]+(\\.(?!end|mean|max|availability)[^.]+)?";
-
     private final List<ScenarioResult> baselineScenarios;
     final Tolerances tolerances;
     private final List<String> files;
@@ -173,10 +171,7 @@ public final class Baseline {
     }
 
     private static boolean differsOverall(ScenarioResult old, ScenarioResult result, Metric metric) {
-        if (!metric.name().matches(OVERALL_METRICS)) {
-            return false;
-        }
-        return isWorse(old, result, metric) || isWorse(result, old, metric);
+        return !MetricTable.BUILT_IN.isDetail(metric) && (isWorse(old, result, metric) || isWorse(result, old, metric));
     }
 
     private static boolean isWorse(ScenarioResult from, ScenarioResult to, Metric metric) {

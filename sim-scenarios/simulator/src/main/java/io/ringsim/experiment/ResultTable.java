@@ -79,10 +79,11 @@ public final class ResultTable {
 
     /** Returns the heading of a metric, which is its name if the user has selected the metrics by name. */
     String title(Metric metric) {
-        var title = metric.name().equals(MetricTable.PEAK_DISK) ? "fullest disk" : MetricTable.titleOf(metric.name());
-        if (!selection.patterns().isEmpty() || title.contains(".")) {
+        var rowTitle = MetricTable.BUILT_IN.titleOf(metric.name());
+        if (!selection.patterns().isEmpty() || rowTitle.isEmpty()) {
             return metric.name();
         }
+        var title = metric.name().equals(MetricTable.PEAK_DISK) ? "fullest disk" : rowTitle.get();
         return title.matches("p\\d.*") ? title : Character.toUpperCase(title.charAt(0)) + title.substring(1);
     }
 

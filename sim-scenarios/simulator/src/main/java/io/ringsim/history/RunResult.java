@@ -618,6 +618,7 @@ public record RunResult(
      * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
      * @param evidence the violation that the detail names first, if any
      * @param missed the threshold of a client metric that is not met, if any
+     * @param claim the node and what is expected of it, if several nodes can meet the same expectation
      */
     @JsonIgnoreProperties(value = "location", allowGetters = true)
     public record ExpectationRun(
@@ -627,10 +628,23 @@ public record RunResult(
             String detail,
             Optional<Duration> decided,
             Optional<Violation> evidence,
-            Optional<Expectation.MissedThreshold> missed) {
+            Optional<Expectation.MissedThreshold> missed,
+            Optional<Expectation.NodeClaim> claim) {
         /** Creates the result of an expectation that was decided, and is not about data. */
         public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
             this(name, statusOf(passed), passed, detail, decided, Optional.empty(), Optional.empty());
+        }
+
+        /** Creates a result without a claim. The codec calls this for a record without the last field. */
+        public ExpectationRun(
+                String name,
+                CheckResult.Status status,
+                boolean passed,
+                String detail,
+                Optional<Duration> decided,
+                Optional<Violation> evidence,
+                Optional<Expectation.MissedThreshold> missed) {
+            this(name, status, passed, detail, decided, evidence, missed, Optional.empty());
         }
 
         private static CheckResult.Status statusOf(boolean passed) {
@@ -650,7 +664,8 @@ public record RunResult(
                             finding.detail(),
                             finding.decided(),
                             finding.evidence(),
-                            finding.missed());
+                            finding.missed(),
+                            finding.claim());
         }
 
         /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */

@@ -14,6 +14,9 @@ import static io.ringsim.metric.MetricTable.Growth.TOTAL;
 import static io.ringsim.metric.MetricTable.PEAK_DISK;
 import static io.ringsim.metric.MetricTable.Source.GAUGES;
 import static io.ringsim.metric.MetricTable.Source.REQUESTS;
+import static io.ringsim.metric.MetricTable.Trait.DETAIL;
+import static io.ringsim.metric.MetricTable.Trait.DISK_SPACE;
+import static io.ringsim.metric.MetricTable.Trait.INCOMING;
 import static io.ringsim.metric.MetricTable.WORST_DISK;
 import static io.ringsim.metric.RequestStatistic.AVAILABILITY;
 import static io.ringsim.metric.RequestStatistic.ERROR_RATE;
@@ -37,12 +40,14 @@ import io.ringsim.metric.Metric.Unit;
 import io.ringsim.metric.MetricTable.Growth;
 import io.ringsim.metric.MetricTable.Row;
 import io.ringsim.metric.MetricTable.Source;
+import io.ringsim.metric.MetricTable.Trait;
 import io.ringsim.workload.RequestStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -72,16 +77,19 @@ final class MetricDefinitions {
     private void addDurations() {
         var total = lowerIsBetter(ALL_OPERATIONS, SECONDS, "Time from the first operation to the end of the last");
         add(total, Source.RUN, TOTAL, Scope::operationsDuration);
+        setTitle("duration");
         var operation = lowerIsBetter("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION");
         addPerSubject(operation, Source.OPERATIONS, NONE, Scope::operationDuration);
+        setTitle("time");
         var step = lowerIsBetter("step.STEP.duration", SECONDS, "Duration of the step STEP");
-        addPerSubject(step, Source.STEPS, NONE, Scope::stepDuration);
+        addPerSubject(step, Source.STEPS, NONE, Scope::stepDuration, DETAIL);
         add(lowerIsBetter("run_time", SECONDS, "Virtual time of the run"), Source.RUN, TOTAL, Scope::length);
     }
 
     private void addStreams() {
-        addSessionBytes("streamed", "Data received by streaming", Session::bytesReceived);
-        addSessionBytes("streamed_out", "Data sent by streaming", Session::bytesSent);
+        addSessionBytes("streamed", "Data received by streaming", Session::bytesReceived, INCOMING);
+        setTitle("data moved");
+        addSessionBytes("streamed_out", "Data sent by streaming", Session::bytesSent, DETAIL);
         addSessionBytes(
                 "streamed_between_dcs", "Data received from another datacenter", Session::bytesFromOtherDatacenter);
         var retries = lowerIsBetter("file_retries", COUNT, "Streamed files that were sent again");
@@ -95,17 +103,24 @@ final class MetricDefinitions {
         addDisk(PERCENT, "share of a disk in use", disks -> disks.percent, disks -> disks.worstPercent);
         var balance = lowerIsBetter("balance", RATIO, "Highest load by ownership, against the mean of its datacenter");
         add(balance, GAUGES, NONE, scope -> scope.endValue(scope.gauges().balance));
+        setTitle("balance");
         var skew = lowerIsBetter(
                 "skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE, against the mean of its datacenter");
         addPerSubject(
                 skew,
                 Source.KEYSPACES,
                 NONE,
-                (scope, name) -> scope.endValue(scope.gauges().skewOf(name)));
+                (scope, name) -> scope.endValue(scope.gauges().skewOf(name)),
+                DETAIL);
         var atRisk = lowerIsBetter("under_replicated", SECONDS, "Time during which a range lacked a live replica");
         add(atRisk, GAUGES, TOTAL, Scope::timeUnderReplicated);
+        setTitle("time at risk");
         addPeakAndEnd(
-                "missing_replicas", COUNT, "number of replicas that a range lacked", gauges -> gauges.missingReplicas);
+                "missing_replicas",
+                COUNT,
+                "number of replicas that a range lacked",
+                Optional.empty(),
+                gauges -> gauges.missingReplicas);
     }
 
     /**
@@ -120,22 +135,24 @@ final class MetricDefinitions {
         BiFunction<Scope, String, Reading> end = (scope, node) -> scope.endValue(expected.apply(scope.disks(node)));
         BiFunction<Scope, String, Reading> worstPeak = (scope, node) -> scope.peak(worst.apply(scope.disks(node)));
         var highest = "Highest " + quantity;
-        addPerSubject(lowerIsBetter(PEAK_DISK, unit, highest), GAUGES, PEAK, peak);
-        addPerSubject(lowerIsBetter("disk_used.end", unit, highest + ", at the end"), GAUGES, NONE, end);
+        addPerSubject(lowerIsBetter(PEAK_DISK, unit, highest), GAUGES, PEAK, peak, DISK_SPACE);
+        setTitle("peak disk use");
         addPerSubject(
-                lowerIsBetter(WORST_DISK, unit, highest + ", with the worst SSTable sizes"), GAUGES, PEAK, worstPeak);
-        addPerSubject(lowerIsBetter("node.NODE.disk_used.peak", unit, highest + " on NODE"), Source.NODES, PEAK, peak);
-        addPerSubject(
-                lowerIsBetter("node.NODE.disk_used.end", unit, "Final " + quantity + " on NODE"),
-                Source.NODES,
-                NONE,
-                end);
+                lowerIsBetter("disk_used.end", unit, highest + ", at the end"), GAUGES, NONE, end, DISK_SPACE, DETAIL);
+        setTitle("final disk use");
+        var worstCase = lowerIsBetter(WORST_DISK, unit, highest + ", with the worst SSTable sizes");
+        addPerSubject(worstCase, GAUGES, PEAK, worstPeak, DISK_SPACE);
+        var nodePeak = lowerIsBetter("node.NODE.disk_used.peak", unit, highest + " on NODE");
+        addPerSubject(nodePeak, Source.NODES, PEAK, peak, DISK_SPACE, DETAIL);
+        var nodeEnd = lowerIsBetter("node.NODE.disk_used.end", unit, "Final " + quantity + " on NODE");
+        addPerSubject(nodeEnd, Source.NODES, NONE, end, DISK_SPACE, DETAIL);
     }
 
     private void addClients() {
         addRequestStatistic(RequestStatistic.REQUESTS, COUNT, "Number of requests", TOTAL, Scope::requestCount);
         addRequestStatistic(THROUGHPUT, PER_SECOND, "Successful requests per second", NONE, Scope::throughput);
         addRequestStatistic(FAILED, COUNT, "Failed requests", TOTAL, Scope::failedCount);
+        setTitle("failed requests");
         addRequestStatistic(
                 ERROR_RATE, PERCENT, "Share of failed requests", NONE, scope -> scope.ofErrorRate(rate -> 100 * rate));
         addRequestStatistic(
@@ -182,7 +199,10 @@ final class MetricDefinitions {
             default -> Direction.LOWER_IS_BETTER;
         };
         var metric = new Metric(statistic.metricName(), unit, direction, description);
-        rows.add(new Row(metric, REQUESTS, growth, (scope, subject) -> formula.apply(scope), Optional.of(statistic)));
+        var title = Optional.of(statistic.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        Set<Trait> traits = Set.of(MEAN, MAX, AVAILABILITY).contains(statistic) ? Set.of(DETAIL) : Set.of();
+        rows.add(new Row(
+                metric, REQUESTS, growth, (scope, any) -> formula.apply(scope), Optional.of(statistic), title, traits));
     }
 
     private void addLoad() {
@@ -194,7 +214,7 @@ final class MetricDefinitions {
             var peak = lowerIsBetter(name + ".peak", PERCENT, "Highest " + quantity + " of a node");
             add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
             var mean = lowerIsBetter(name + ".mean", PERCENT, "Mean " + quantity + " of all nodes");
-            add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)));
+            add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)), DETAIL);
             var saturated = lowerIsBetter(
                     name + ".saturated", SECONDS, "Time with a " + quantity + " of at least 98% on any node");
             add(
@@ -203,37 +223,59 @@ final class MetricDefinitions {
                     TOTAL,
                     scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource)));
         }
-        addPeakAndEnd("compaction_backlog", BYTES, "compaction backlog of a node", gauges -> gauges.compactionBacklog);
-        addPeakAndEnd("pending_hints", COUNT, "number of hints on a node", gauges -> gauges.pendingHints);
+        addPeakAndEnd(
+                "compaction_backlog",
+                BYTES,
+                "compaction backlog of a node",
+                Optional.of("compaction backlog"),
+                gauges -> gauges.compactionBacklog);
+        addPeakAndEnd(
+                "pending_hints", COUNT, "number of hints on a node", Optional.empty(), gauges -> gauges.pendingHints);
         var drainTime =
                 lowerIsBetter("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults");
         add(drainTime, GAUGES, TOTAL, Scope::drainTime);
+        setTitle("hint delivery");
     }
 
     private static Metric lowerIsBetter(String name, Unit unit, String description) {
         return new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
     }
 
-    private void add(Metric metric, Source source, Growth growth, Function<Scope, Reading> formula) {
-        addPerSubject(metric, source, growth, (scope, subject) -> formula.apply(scope));
+    private void add(Metric metric, Source source, Growth growth, Function<Scope, Reading> formula, Trait... traits) {
+        addPerSubject(metric, source, growth, (scope, subject) -> formula.apply(scope), traits);
     }
 
     /** Adds a metric whose formula also takes a subject: the name of an operation, step, keyspace or node. */
     private void addPerSubject(
-            Metric metric, Source source, Growth growth, BiFunction<Scope, String, Reading> formula) {
-        rows.add(new Row(metric, source, growth, formula));
+            Metric metric, Source source, Growth growth, BiFunction<Scope, String, Reading> formula, Trait... traits) {
+        rows.add(new Row(metric, source, growth, formula, Optional.empty(), Optional.empty(), Set.of(traits)));
     }
 
-    private void addSessionBytes(String name, String description, ToDoubleFunction<Session> bytes) {
+    /** Sets the title of the row that was added last. */
+    private void setTitle(String title) {
+        var row = rows.remove(rows.size() - 1);
+        rows.add(new Row(
+                row.metric(),
+                row.source(),
+                row.growth(),
+                row.formula(),
+                row.statistic(),
+                Optional.of(title),
+                row.traits()));
+    }
+
+    private void addSessionBytes(String name, String description, ToDoubleFunction<Session> bytes, Trait... traits) {
         var metric = lowerIsBetter(name, BYTES, description);
-        addPerSubject(metric, Source.SESSIONS, TOTAL, (scope, node) -> scope.sumOverSessions(node, bytes));
+        addPerSubject(metric, Source.SESSIONS, TOTAL, (scope, node) -> scope.sumOverSessions(node, bytes), traits);
     }
 
-    private void addPeakAndEnd(String name, Unit unit, String quantity, Function<Gauges, Gauge> gauge) {
+    private void addPeakAndEnd(
+            String name, Unit unit, String quantity, Optional<String> peakTitle, Function<Gauges, Gauge> gauge) {
         var peak = lowerIsBetter(name + ".peak", unit, "Highest " + quantity);
         add(peak, GAUGES, PEAK, scope -> scope.peak(gauge.apply(scope.gauges())));
+        peakTitle.ifPresent(this::setTitle);
         var end = lowerIsBetter(name + ".end", unit, "Highest " + quantity + ", at the end");
-        add(end, GAUGES, NONE, scope -> scope.endValue(gauge.apply(scope.gauges())));
+        add(end, GAUGES, NONE, scope -> scope.endValue(gauge.apply(scope.gauges())), DETAIL);
     }
 
     private void addLatency(

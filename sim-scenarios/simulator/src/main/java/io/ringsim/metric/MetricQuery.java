@@ -56,7 +56,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     }
 
     public boolean isOfDiskSpace() {
-        return row.source() == MetricTable.Source.NODES || metric.name().startsWith("disk_used.");
+        return row.traits().contains(MetricTable.Trait.DISK_SPACE);
     }
 
     /** Returns a bound in the metric's unit, for error messages. */

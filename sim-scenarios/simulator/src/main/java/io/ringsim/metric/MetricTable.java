@@ -73,17 +73,29 @@ public final class MetricTable {
         NONE
     }
 
-    /** A metric, and the function that computes it from a scope and a subject. */
+    /** A property of a metric that does not follow from its source. */
+    public enum Trait {
+        /** The metric is an amount of disk space. */
+        DISK_SPACE,
+        /** The metric counts the data that moves to a node. */
+        INCOMING,
+        /** The metric covers only a part of the run, or mostly repeats another metric. */
+        DETAIL
+    }
+
+    /**
+     * A metric, and the function that computes it from a scope and a subject.
+     *
+     * @param title a short title for sentences and headings, such as {@code peak disk use}; empty if the name serves
+     */
     public record Row(
             Metric metric,
             Source source,
             Growth growth,
             BiFunction<Scope, String, Reading> formula,
-            Optional<RequestStatistic> statistic) {
-        Row(Metric metric, Source source, Growth growth, BiFunction<Scope, String, Reading> formula) {
-            this(metric, source, growth, formula, Optional.empty());
-        }
-    }
+            Optional<RequestStatistic> statistic,
+            Optional<String> title,
+            Set<Trait> traits) {}
 
     /** The names that stand for the placeholders and the groups of requests in a run. */
     public record Subjects(Map<Source, List<String>> names, Map<Dimension, List<String>> groups) {}
@@ -147,34 +159,27 @@ public final class MetricTable {
                 .orElse(row.metric);
     }
 
-    /**
-     * Returns a short title of a metric for sentences and headings, such as {@code peak disk use}. For most metrics,
-     * the title is the name itself.
-     */
-    public static String titleOf(String name) {
-        var parts = GROUP_METRIC.matcher(name);
-        if (parts.matches()) {
-            var dimension = parts.group("dimension");
-            return titleOf(CLIENTS + parts.group("statistic")).replace(" latency", "")
-                    + (dimension.equals("level") ? " at " : " " + dimension + " ")
-                    + parts.group("group");
+    /** Returns the title of the metric with a name, such as {@code peak disk use}, or empty if it has none. */
+    public Optional<String> titleOf(String name) {
+        return find(name).stream().findFirst().flatMap(MetricTable::title);
+    }
+
+    private static Optional<String> title(MetricQuery query) {
+        var row = query.row();
+        var title = row.title.map(text -> row.source.hasSubjects() ? query.subject() + " " + text : text);
+        if (query.groups().isEmpty()) {
+            return title.map(text -> row.metric.unit() == Unit.MILLISECONDS ? text + " latency" : text);
         }
-        return switch (name) {
-            case PEAK_DISK, "disk_used" -> "peak disk use";
-            case "disk_used.end" -> "final disk use";
-            case ALL_OPERATIONS -> "duration";
-            case "streamed" -> "data moved";
-            case "under_replicated" -> "time at risk";
-            case "clients.failed" -> "failed requests";
-            case "compaction_backlog.peak" -> "compaction backlog";
-            case "pending_hints.drain_time" -> "hint delivery";
-            case "clients.mean", "clients.p50", "clients.p95", "clients.p99", "clients.p999", "clients.max" ->
-                name.substring(CLIENTS.length()) + " latency";
-            default ->
-                name.startsWith(CLIENTS)
-                        ? name.substring(CLIENTS.length()).replace('_', ' ')
-                        : name.replace(".duration", " time");
-        };
+        var dimension = query.groups().firstKey();
+        var preposition = dimension == Dimension.LEVEL ? "at" : dimension.word();
+        return title.map(text -> text + " " + preposition + " " + query.groups().get(dimension));
+    }
+
+    /** Returns whether a metric is about a group of requests, or is a {@link Trait#DETAIL}. */
+    public boolean isDetail(Metric metric) {
+        return queriesNamed(metric.name()).stream()
+                .anyMatch(
+                        query -> !query.groups().isEmpty() || query.row().traits.contains(Trait.DETAIL));
     }
 
     public List<Metric> plugins() {

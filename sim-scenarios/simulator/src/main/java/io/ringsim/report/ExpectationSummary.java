@@ -3,12 +3,11 @@ package io.ringsim.report;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.metric.Bound;
+import io.ringsim.scenario.Expectation.NodeClaim;
 import io.ringsim.verdict.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Condenses the expectations of a run for the overview in the terminal and in the HTML report. */
 public final class ExpectationSummary {
@@ -22,14 +21,16 @@ public final class ExpectationSummary {
      * a single entry.
      */
     public static List<ExpectationRun> of(RunResult run) {
-        var nodeNames = run.nodes().stream().map(node -> node.node().value()).collect(Collectors.toSet());
         var byClaim = Groups.groupBy(
-                run.expectations().stream().distinct().toList(), expectation -> claimOf(expectation, nodeNames));
+                run.expectations().stream().distinct().toList(),
+                expectation -> metClaim(expectation).orElse(expectation.name()));
 
         var entries = new ArrayList<ExpectationRun>();
         for (var claim : byClaim.entrySet()) {
             List<ExpectationRun> group = claim.getValue();
-            if (group.size() > LISTED_NODES_MAX) {
+            if (group.size() > LISTED_NODES_MAX
+                    && group.stream()
+                            .allMatch(expectation -> metClaim(expectation).isPresent())) {
                 String name = "each of " + group.size() + " nodes " + claim.getKey();
                 entries.add(new ExpectationRun(
                         name, /* passed= */ true, /* detail= */ "", /* decided= */ Optional.empty()));
@@ -40,13 +41,9 @@ public final class ExpectationSummary {
         return entries;
     }
 
-    /**
-     * Returns the name of an expectation. If the expectation passed and its name starts with a node name, the node name
-     * is removed, so that all nodes that met the expectation have the same claim.
-     */
-    private static String claimOf(ExpectationRun expectation, Set<String> nodeNames) {
-        String[] words = expectation.name().split(" ", 2);
-        return expectation.passed() && nodeNames.contains(words[0]) ? words[1] : expectation.name();
+    /** Returns the claim without its node, or empty unless the expectation is about one node and has passed. */
+    private static Optional<String> metClaim(ExpectationRun expectation) {
+        return expectation.claim().filter(any -> expectation.passed()).map(NodeClaim::text);
     }
 
     /**

@@ -1,9 +1,13 @@
 package io.ringsim.report;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Shape.ARRAY;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.Metric;
+import io.ringsim.report.player.Recording;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import java.util.List;
@@ -12,19 +16,13 @@ import java.util.Optional;
 
 /**
  * The JSON document that the player reads, built by {@link PlayJson}. The component names are the keys that the player's
- * script uses. Times are milliseconds of virtual time. Nested lists are tuples, which keep the page small.
+ * script uses. Times are milliseconds of virtual time. Frequent records are JSON arrays, which keep the page small;
+ * the script reads their components by position.
  *
  * @param live present only for a run in progress
  * @param failedAt the time that the player shows when the page opens
- * @param places {@code [datacenter, rack]} for each rack
- * @param states {@code [time, node, state]} for each state change, followed by the new tokens if they have changed
- * @param violations {@code [time, invariant, message, headline, nodes]} for each violation of an invariant
- * @param unmet {@code [time, name, detail]} for each expectation that failed before the end of the run
- * @param beliefs {@code [time, node, peers, isDown]} for each time that a node marked peers DOWN (1) or UP (0)
+ * @param unmet the expectations that failed before the end of the run
  * @param beliefsOmitted whether {@code beliefs} is empty because there were too many changes to display
- * @param gossip {@code [time, count]}, with the number of nodes that have not yet received a ring change
- * @param steps {@code [label, start, end]} for each step of the timeline
- * @param disks {@code [node, time, capacity, parts]} for each sample of a node's disk usage
  */
 record Play(
         @JsonUnwrapped Optional<Live> live,
@@ -37,24 +35,56 @@ record Play(
         long failedAt,
         Replication replication,
         CheckCount checks,
-        List<List<String>> places,
+        List<Place> places,
         List<PlayedNode> nodes,
-        List<List<?>> states,
+        List<PlayedState> states,
         List<PlayedOperation> operations,
         List<PlayedSession> sessions,
         List<PlayedFault> faults,
-        List<List<?>> violations,
-        List<List<?>> unmet,
-        List<List<?>> beliefs,
+        List<PlayedViolation> violations,
+        List<FailedExpectation> unmet,
+        List<LivenessChange> beliefs,
         boolean beliefsOmitted,
-        List<List<?>> gossip,
-        List<List<?>> steps,
-        List<PlayedClients> clients,
+        List<GossipSpread> gossip,
+        List<PlayedStep> steps,
+        List<Recording.RequestSeries> clients,
         NodeGrid utilization,
         NodeGrid backlogs,
         List<PlayedMetric> metrics,
         List<Bound> bounds,
-        List<List<?>> disks) {
+        List<DiskSample> disks) {
+
+    @JsonFormat(shape = ARRAY)
+    record Place(String datacenter, String rack) {}
+
+    /** A change of a node's state. */
+    sealed interface PlayedState {}
+
+    @JsonFormat(shape = ARRAY)
+    record NewState(long at, NodeId node, String state) implements PlayedState {}
+
+    @JsonFormat(shape = ARRAY)
+    record NewStateAndTokens(long at, NodeId node, String state, String tokens) implements PlayedState {}
+
+    @JsonFormat(shape = ARRAY)
+    record PlayedViolation(long at, String invariant, String message, String headline, List<NodeId> nodes) {}
+
+    @JsonFormat(shape = ARRAY)
+    record FailedExpectation(long at, String name, String detail) {}
+
+    /** A node marks peers DOWN ({@code isDown} is 1) or UP (0). Spaces separate the names of the peers. */
+    @JsonFormat(shape = ARRAY)
+    record LivenessChange(long at, NodeId node, String peers, int isDown) {}
+
+    /** The number of nodes that have not yet received a ring change. */
+    @JsonFormat(shape = ARRAY)
+    record GossipSpread(long at, long unaware) {}
+
+    @JsonFormat(shape = ARRAY)
+    record PlayedStep(String label, long start, long end) {}
+
+    @JsonFormat(shape = ARRAY)
+    record DiskSample(String node, long at, long capacity, List<Long> parts) {}
 
     /**
      * A time series for which the player has no dedicated chart.
@@ -114,7 +144,7 @@ record Play(
      *
      * @param op the index of the session's operation in {@link Play#operations}, or -1 if there is none
      * @param curve the progress, as alternating times and byte counts
-     * @param talk the messages, each as {@code [time, sender, kind, count, bytes, text]}
+     * @param talk the messages, in time order
      */
     record PlayedSession(
             int op,
@@ -125,15 +155,7 @@ record Play(
             long bytes,
             String failure,
             List<Long> curve,
-            List<List<?>> talk) {}
-
-    /**
-     * A selection of the client requests over time.
-     *
-     * @param millis the length of each interval
-     * @param intervals {@code [start, succeeded, errors, latencies]} for each interval
-     */
-    record PlayedClients(String name, long millis, List<List<?>> intervals) {}
+            List<Recording.SessionMessage> talk) {}
 
     record PlayedFault(String kind, Impact impact, String nodes, String detail, long start, long end) {}
 }

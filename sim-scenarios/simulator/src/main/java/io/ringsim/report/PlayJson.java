@@ -12,7 +12,6 @@ import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.TimeSeries;
 import io.ringsim.report.Play.CheckCount;
 import io.ringsim.report.Play.Live;
-import io.ringsim.report.Play.PlayedClients;
 import io.ringsim.report.Play.PlayedFault;
 import io.ringsim.report.Play.PlayedMetric;
 import io.ringsim.report.Play.PlayedOperation;
@@ -98,30 +97,32 @@ final class PlayJson {
                 failedAt(),
                 replication(),
                 checks(),
-                ring.rackTuples(),
+                ring.places(),
                 ring.playedNodes(),
-                ring.stateTuples(),
+                ring.playedStates(),
                 map(recording.operations(), this::playedOperation),
                 map(recording.sessions(), this::playedSession),
                 map(recording.faults(), this::playedFault),
-                map(recording.violations(), violation -> violationTuple(violation, live.isPresent())),
-                failedExpectationTuples(),
-                livenessTuples(),
+                map(recording.violations(), violation -> playedViolation(violation, live.isPresent())),
+                failedExpectations(),
+                livenessChanges(),
                 hasTooManyLivenessChanges(),
-                map(recording.gossip().spreads(), spread -> List.of(spread.at().toMillis(), spread.unaware())),
-                stepTuples(),
-                map(recording.clients(), PlayJson::playedClients),
+                map(
+                        recording.gossip().spreads(),
+                        spread -> new Play.GossipSpread(spread.at().toMillis(), spread.unaware())),
+                playedSteps(),
+                recording.clients(),
                 NodeGrid.ofUtilization(recording.samples().utilization(), endMillis),
                 NodeGrid.ofBacklogs(recording.samples().backlogs(), endMillis),
                 metrics(),
                 run.bounds(),
-                map(series.disks(), row -> List.of(row.node(), row.millis(), row.capacity(), row.parts())));
+                map(series.disks(), row -> new Play.DiskSample(row.node(), row.millis(), row.capacity(), row.parts())));
     }
 
-    private List<List<?>> stepTuples() {
+    private List<Play.PlayedStep> playedSteps() {
         return map(
                 run.steps(),
-                step -> List.of(
+                step -> new Play.PlayedStep(
                         step.label(), step.started().toMillis(), step.ended().toMillis()));
     }
 
@@ -141,14 +142,14 @@ final class PlayJson {
     }
 
     /**
-     * Converts a violation. The tuple lists nodes only if the violation is about a failed or hung operation. It has the
+     * Converts a violation. The result lists nodes only if the violation is about a failed or hung operation. It has the
      * full message only for a live page, because a finished report shows the message in its header or its table of
      * checks.
      */
-    private static List<?> violationTuple(RunEvent.InvariantViolated violation, boolean isLive) {
+    private static Play.PlayedViolation playedViolation(RunEvent.InvariantViolated violation, boolean isLive) {
         boolean isOfOperation = violation.problem() == ViolationKind.OPERATION_OUTCOME
                 || violation.problem() == ViolationKind.OPERATION_HUNG;
-        return List.of(
+        return new Play.PlayedViolation(
                 violation.at().toMillis(),
                 violation.invariant(),
                 isLive ? violation.detail() : "",
@@ -236,12 +237,7 @@ final class PlayJson {
                 Math.max(start.bytesToReceive() + start.bytesToSend(), session.transferredBytes()),
                 session.end().map(RunEvent.SessionEnded::failure).orElse(""),
                 session.curve(),
-                map(recording.messagesOf(session), PlayJson::messageTuple));
-    }
-
-    private static List<?> messageTuple(Recording.SessionMessage message) {
-        return List.of(
-                message.at(), message.from(), message.message(), message.count(), message.bytes(), message.text());
+                recording.messagesOf(session));
     }
 
     private PlayedMetric playedMetric(Metric metric) {
@@ -250,16 +246,6 @@ final class PlayJson {
                 value -> value.isNaN() ? Optional.empty() : Optional.of(value));
         return new PlayedMetric(
                 metric.description(), metric.unit(), series.window().toMillis(), values);
-    }
-
-    private static PlayedClients playedClients(Recording.RequestSeries series) {
-        return new PlayedClients(
-                series.name(),
-                series.millis(),
-                map(
-                        series.intervals(),
-                        interval -> List.of(
-                                interval.start(), interval.succeeded(), interval.errors(), interval.latencies())));
     }
 
     /** Converts a fault. A crash is shown only until the crashed node is removed from the ring or replaced. */
@@ -283,11 +269,11 @@ final class PlayJson {
     }
 
     /** Returns the expectations that failed before the end of the run, with the time at which they failed. */
-    private List<List<?>> failedExpectationTuples() {
+    private List<Play.FailedExpectation> failedExpectations() {
         return run.expectations().stream()
                 .filter(expectation ->
                         !expectation.passed() && expectation.decided().isPresent())
-                .<List<?>>map(expectation -> List.of(
+                .map(expectation -> new Play.FailedExpectation(
                         expectation.decided().orElseThrow().toMillis(),
                         expectation.name(),
                         expectation.evidence().map(Violation::headline).orElse(expectation.detail())))
@@ -302,13 +288,13 @@ final class PlayJson {
      * Returns the times at which each node marked peers DOWN or UP, or an empty list if there are too many changes to
      * display.
      */
-    private List<List<?>> livenessTuples() {
+    private List<Play.LivenessChange> livenessChanges() {
         if (hasTooManyLivenessChanges()) {
             return List.of();
         }
         return map(
                 recording.gossip().livenessChanges(),
-                change -> List.of(
+                change -> new Play.LivenessChange(
                         change.at().toMillis(),
                         change.node(),
                         change.peers(),

@@ -108,9 +108,9 @@ final class PlayedRing {
     }
 
     /** Returns the datacenter and the name of each rack. */
-    List<List<String>> rackTuples() {
+    List<Play.Place> places() {
         return racks.stream()
-                .map(location -> List.of(location.datacenter(), location.rack()))
+                .map(location -> new Play.Place(location.datacenter(), location.rack()))
                 .toList();
     }
 
@@ -130,23 +130,23 @@ final class PlayedRing {
                 info.ownershipBeforeAndAfter());
     }
 
-    /** Returns the time, node and state of each state change, followed by the new tokens if the node has moved. */
-    List<List<?>> stateTuples() {
+    /** Returns each state change, with the new tokens if the node has moved. */
+    List<Play.PlayedState> playedStates() {
         var currentTokens = new LinkedHashMap<NodeId, List<Token>>();
         nodes.forEach((node, info) -> currentTokens.put(node, sorted(info.tokens())));
 
-        var tuples = new ArrayList<List<?>>();
+        var states = new ArrayList<Play.PlayedState>();
         for (var change : stateChanges()) {
-            var tuple = new ArrayList<Object>(
-                    List.of(change.at(), change.node(), hasLeft(change) ? "LEFT" : change.state()));
+            var state = hasLeft(change) ? "LEFT" : change.state();
             var tokens = change.tokens().isEmpty() ? List.<Token>of() : sorted(parseTokens(change.tokens()));
             if (!tokens.isEmpty() && !tokens.equals(currentTokens.get(change.node()))) {
                 currentTokens.put(change.node(), tokens);
-                tuple.add(positions.encode(tokens));
+                states.add(new Play.NewStateAndTokens(change.at(), change.node(), state, positions.encode(tokens)));
+            } else {
+                states.add(new Play.NewState(change.at(), change.node(), state));
             }
-            tuples.add(tuple);
         }
-        return tuples;
+        return states;
     }
 
     private static List<Token> sorted(List<Token> tokens) {

@@ -97,6 +97,7 @@ public interface Expectation {
      * @param decided the virtual time at which the result was reached, if known
      * @param evidence the violation that the detail names first, if any
      * @param missed the threshold of a client metric that is not met, if any
+     * @param claim the node and what is expected of it, if several nodes can meet the same expectation
      */
     record Finding(
             String name,
@@ -105,9 +106,10 @@ public interface Expectation {
             String detail,
             Optional<Duration> decided,
             Optional<Violation> evidence,
-            Optional<MissedThreshold> missed) {
+            Optional<MissedThreshold> missed,
+            Optional<NodeClaim> claim) {
         public Finding(String name, boolean holds, boolean isOpen, String detail) {
-            this(name, holds, isOpen, detail, Optional.empty(), Optional.empty(), Optional.empty());
+            this(name, holds, isOpen, detail, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         /** Returns whether the expectation is not met, and later events cannot change that. */
@@ -117,14 +119,26 @@ public interface Expectation {
 
         /** Returns a copy with the time at which the result was reached. */
         public Finding withDecisionTime(Optional<Duration> time) {
-            return new Finding(name, holds, isOpen, detail, time, evidence, missed);
+            return new Finding(name, holds, isOpen, detail, time, evidence, missed, claim);
         }
 
         /** Returns a copy with the violation that the detail names first. */
         public Finding withEvidence(Optional<Violation> violation) {
-            return new Finding(name, holds, isOpen, detail, decided, violation, missed);
+            return new Finding(name, holds, isOpen, detail, decided, violation, missed, claim);
+        }
+
+        /** Returns a copy with the node and what is expected of it. */
+        public Finding withClaim(NodeClaim newClaim) {
+            return new Finding(name, holds, isOpen, detail, decided, evidence, missed, Optional.of(newClaim));
         }
     }
+
+    /**
+     * An expectation about one node.
+     *
+     * @param text the expectation without the node's name: {@code is NORMAL within 9h}
+     */
+    record NodeClaim(NodeId node, String text) {}
 
     /**
      * A threshold that a client metric does not meet.

@@ -77,7 +77,7 @@ public record MetricThreshold(
      */
     public Optional<Warning> uncertaintyWarning(Observations run) {
         var query = query(run.measurements().table());
-        if (max.isEmpty() || !query.metric().name().endsWith(MetricTable.PEAK_DISK)) {
+        if (max.isEmpty() || !query.isOfDiskSpace() || query.row().growth() != MetricTable.Growth.PEAK) {
             return Optional.empty();
         }
         var subject =
@@ -326,7 +326,8 @@ public record MetricThreshold(
                 detail,
                 reading.at(),
                 /* evidence= */ Optional.empty(),
-                missed);
+                missed,
+                /* claim= */ Optional.empty());
     }
 
     private static String withDetail(String value, Reading reading) {
@@ -377,9 +378,10 @@ public record MetricThreshold(
         var values = Stream.concat(min.stream(), max.stream()).map(query::parse).toList();
         var prefix = node.isPresent() && query.isOfDiskSpace() ? "node." + node.get() + "." : "";
         var column = prefix + query.namedMetric().column();
+        var preposition = query.row().traits().contains(MetricTable.Trait.INCOMING) ? " to " : " of ";
         return new Bound(
                 name(),
-                name(MetricTable.titleOf(metric)).replace("moved of", "moved to"),
+                name(table.titleOf(metric).orElse(metric), preposition),
                 column,
                 values,
                 query.subject(),
@@ -387,14 +389,14 @@ public record MetricThreshold(
     }
 
     private String name() {
-        return name(metric);
+        return name(metric, " of ");
     }
 
-    private String name(String subject) {
+    private String name(String subject, String nodePreposition) {
         var bounds = min.isPresent() && max.isPresent()
                 ? min.get() + " to " + max.get()
                 : max.map(most -> "at most " + most).orElseGet(() -> "at least " + min.orElseThrow());
-        return subject + node.map(id -> " of " + id).orElse("") + selector + " " + bounds
+        return subject + node.map(id -> nodePreposition + id).orElse("") + selector + " " + bounds
                 + window.map(length -> " in every " + Units.formatDuration(length))
                         .orElse("");
     }

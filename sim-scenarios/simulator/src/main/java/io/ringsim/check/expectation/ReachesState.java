@@ -52,7 +52,11 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
 
     @Override
     public Finding evaluate(Observations run) {
-        var name = node + " is " + state + TimeLimits.format(within);
+        var claim = new NodeClaim(node, "is " + state + TimeLimits.format(within));
+        return evaluate(run, node + " " + claim.text()).withClaim(claim);
+    }
+
+    private Finding evaluate(Observations run, String name) {
         var removedAt = run.removalOf(node).flatMap(TrackedOperation::endedAt);
         if (removedAt.isPresent() && state == NodeState.LEFT) {
             var detail = "removed at " + TimeLimits.format(removedAt.get());

@@ -43,8 +43,9 @@ public final class ScenarioMetrics {
                 keyspaces,
                 scenario.locations().keySet());
         boolean hasClients = !subjects.groups().isEmpty();
-        return CustomMetric.tableOf(scenario.metrics()).metricsOf(subjects).stream()
-                .filter(metric -> hasClients || !metric.name().startsWith("clients."))
+        var table = CustomMetric.tableOf(scenario.metrics());
+        return table.metricsOf(subjects).stream()
+                .filter(metric -> hasClients || table.statisticOf(metric).isEmpty())
                 .toList();
     }
 

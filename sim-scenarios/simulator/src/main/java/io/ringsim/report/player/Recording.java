@@ -1,5 +1,6 @@
 package io.ringsim.report.player;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.ringsim.history.RunActivity.Session;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult.FaultRun;
@@ -82,10 +83,11 @@ public record Recording(
     }
 
     /**
-     * One or more consecutive messages of the same kind in a stream session.
+     * One or more consecutive messages of the same kind in a stream session. The player reads the components by position.
      *
      * @param text details to display after the kind, such as {@code requests 10 ranges}
      */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     public record SessionMessage(long at, NodeId from, String message, int count, long bytes, String text) {
         SessionMessage mergeWith(SessionMessage next) {
             return new SessionMessage(at, from, message, count + next.count, bytes + next.bytes, text);
@@ -105,11 +107,12 @@ public record Recording(
     }
 
     /**
-     * The requests that ended in one interval.
+     * The requests that ended in one interval. The player reads the components by position.
      *
      * @param errors the number of failed requests by kind of error
      * @param latencies p50, p95, p99 and the maximum, in microseconds, including failed requests
      */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     public record RequestInterval(long start, long succeeded, SortedMap<String, Long> errors, List<Long> latencies) {
         public RequestInterval {
             errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
