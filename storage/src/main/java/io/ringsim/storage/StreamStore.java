@@ -50,10 +50,6 @@ public interface StreamStore {
             requests = List.copyOf(requests);
         }
 
-        public Select(String selection, List<KeyspaceRanges> requests, ActorRef<? super SelectOutcome> replyTo) {
-            this(selection, requests, Optional.empty(), Optional.empty(), replyTo);
-        }
-
         /**
          * Returns whether the Paxos state of the ranges is selected too. A repair does not need it, because a repair does
          * not change the replicas that form the Paxos quorums.

@@ -209,7 +209,9 @@ class StorageTest {
 
         assertThat(world.ask(store, replyTo -> new LocalStore.Read(PartitionQuery.all(TABLE, key(1)), replyTo)))
                 .isInstanceOf(LocalStore.Refused.class);
-        assertThat(world.ask(store, replyTo -> new StreamStore.Select("s", ranges, replyTo)))
+        assertThat(world.ask(
+                        store,
+                        replyTo -> new StreamStore.Select("s", ranges, Optional.empty(), Optional.empty(), replyTo)))
                 .isEqualTo(new StreamStore.IoFailed(
                         FailureCause.NOT_A_REPLICA,
                         "the node has not joined the ring yet, and does not have its data"));

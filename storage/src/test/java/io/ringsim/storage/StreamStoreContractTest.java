@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,8 @@ class StreamStoreContractTest {
 
     private List<StreamableFile> select(ActorRef<LocalStore.Command> store, TokenRange range) {
         var requests = List.of(new KeyspaceRanges("shop", List.of(range)));
-        var selected = world.ask(store, replyTo -> new StreamStore.Select("s", requests, replyTo));
+        var selected = world.ask(
+                store, replyTo -> new StreamStore.Select("s", requests, Optional.empty(), Optional.empty(), replyTo));
         return ((StreamStore.Selected) selected).files();
     }
 
@@ -290,7 +292,9 @@ class StreamStoreContractTest {
         world.simulation().runFor(Duration.ofSeconds(10));
 
         assertThat(results).hasSize(2).hasOnlyElementsOfType(Maintenance.Done.class);
-        assertThat(world.ask(store, to -> new StreamStore.Select("s", List.of(half), to)))
+        assertThat(world.ask(
+                        store,
+                        to -> new StreamStore.Select("s", List.of(half), Optional.empty(), Optional.empty(), to)))
                 .isInstanceOf(StreamStore.IoFailed.class);
         assertThat(world.ask(store, to -> new Maintenance.Validate(half, to))).isInstanceOf(Maintenance.Failed.class);
         assertThat(select(store, new TokenRange(new LongToken(0), ALL.right()))).isNotEmpty();

@@ -70,12 +70,13 @@ class FailingSessionsTest {
         try (var ring = StreamRing.seeded(3)) {
             var source = ring.start(1, table(ORDERS, 40_000_000, 2));
             var joiner = ring.start(2);
-            ring.disk(joiner).faults().corruptNextWrites(1);
+            ring.corruptWritesLeft.put(joiner, 1);
 
             var events = ring.stream(joiner, "p", move(source, joiner, 0, 1000));
 
             assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
             assertThat(finished(events).succeeded()).isTrue();
+            assertThat(ring.count(Retry.class)).isOne();
             assertThat(ring.disk(joiner).store().bytes()).isEqualTo(40_000_000);
             ring.assertNothingOpen();
         }
@@ -122,7 +123,7 @@ class FailingSessionsTest {
         try (var ring = StreamRing.seeded(5)) {
             var source = ring.start(1, table(ORDERS, 40_000_000, 4));
             var joiner = ring.start(2, table(ORDERS, 77, 1));
-            ring.disk(source).faults().corruptPermanently(ORDERS, "nb-3-big-Data.db");
+            ring.noise = chunk -> chunk.sequence() == 2 ? chunk.corrupted() : chunk;
 
             var events = ring.stream(joiner, "p", move(source, joiner, 0, 1000));
 
@@ -140,7 +141,7 @@ class FailingSessionsTest {
             var good = ring.start(1, table(ORDERS, 900_000_000, 4));
             var bad = ring.start(2, table(ORDERS, 40_000_000, 4));
             var joiner = ring.start(3);
-            ring.disk(bad).faults().corruptPermanently(ORDERS, "nb-1-big-Data.db");
+            ring.disk(bad).faults().corruptNextReads(Integer.MAX_VALUE);
 
             var events = ring.stream(joiner, "p", move(good, joiner, 0, 500), move(bad, joiner, 500, 1000));
 

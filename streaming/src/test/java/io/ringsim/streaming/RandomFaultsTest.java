@@ -77,7 +77,7 @@ class RandomFaultsTest {
                     return "corrupt reads of " + node;
                 }
                 case 1 -> {
-                    faults.corruptNextWrites(1 + chance.nextInt(3));
+                    ring.corruptWritesLeft.put(node, 1 + chance.nextInt(3));
                     return "corrupt writes of " + node;
                 }
                 case 2 -> {

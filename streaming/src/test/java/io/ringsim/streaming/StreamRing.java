@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Bytes;
@@ -29,6 +31,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.SizedData;
+import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.WriteTimes;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.Compaction;
@@ -76,6 +79,9 @@ final class StreamRing implements AutoCloseable {
 
     /** Transforms each chunk in transit, to inject corruption. The identity function means no corruption. */
     UnaryOperator<Chunk> noise = UnaryOperator.identity();
+
+    /** The number of further incoming files that the store of a node reports as corrupt, at their first write. */
+    final SortedMap<NodeId, Integer> corruptWritesLeft = new TreeMap<>();
 
     /** Whether sent messages are recorded. */
     boolean recording = true;
@@ -203,6 +209,30 @@ final class StreamRing implements AutoCloseable {
         return node;
     }
 
+    /** Injects the faults of {@link #corruptWritesLeft}. */
+    private final class WriteCorruption extends BehaviorInterceptor<LocalStore.Command, LocalStore.Command> {
+        private final NodeId node;
+
+        WriteCorruption(NodeId node) {
+            super(LocalStore.Command.class);
+            this.node = node;
+        }
+
+        @Override
+        public Behavior<LocalStore.Command> aroundReceive(
+                TypedActorContext<LocalStore.Command> context,
+                LocalStore.Command command,
+                ReceiveTarget<LocalStore.Command> store) {
+            int left = corruptWritesLeft.getOrDefault(node, 0);
+            if (left > 0 && command instanceof StreamStore.Write write && write.offset() == 0) {
+                corruptWritesLeft.put(node, left - 1);
+                write.replyTo().tell(new StreamStore.Corrupt(write.sequence(), "checksum mismatch"));
+                return Behaviors.same();
+            }
+            return store.apply(context, command);
+        }
+    }
+
     private record Starting(NodeId node, ActorRef<Void> actor, List<ActorRef<?>> refs) {}
 
     private @Nullable Starting starting;
@@ -214,7 +244,8 @@ final class StreamRing implements AutoCloseable {
 
     private Behavior<Void> behavior(NodeId node, List<RangeStreamer.Event> events, List<ActorRef<?>> refs) {
         return Behaviors.setup(context -> {
-            var store = context.spawn(stores.apply(node), "store");
+            var store =
+                    context.spawn(Behaviors.intercept(() -> new WriteCorruption(node), stores.apply(node)), "store");
             var watcher = context.spawn(collector(events), "watcher");
             var streamer = context.spawn(
                     Streamer.create(new Streamer.Setup(

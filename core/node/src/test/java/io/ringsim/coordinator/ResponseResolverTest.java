@@ -27,7 +27,7 @@ class ResponseResolverTest {
 
     private static PartitionQuery query(int limit, boolean reversed) {
         var forward = PartitionQuery.slice(TABLE.id(), RandomPartitions.key(1), Slice.ALL, limit);
-        return reversed ? forward.reverse() : forward;
+        return reversed ? RandomPartitions.reversed(forward) : forward;
     }
 
     /** Three replicas, each holding a different subset of the writes. */

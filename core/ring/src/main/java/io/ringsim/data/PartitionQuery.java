@@ -83,11 +83,6 @@ public record PartitionQuery(
         return new PartitionQuery(table, key, slices, selected, reversed, limit, nowSeconds);
     }
 
-    /** {@return a copy that reads in the opposite direction} */
-    public PartitionQuery reverse() {
-        return new PartitionQuery(table, key, slices, columns, !reversed, limit, nowSeconds);
-    }
-
     /**
      * {@return the query for the rows that follow a row in reading order, or empty if no slice remains}
      *

@@ -13,9 +13,6 @@ import org.apiguardian.api.API;
 @FunctionalInterface
 @API(status = API.Status.INTERNAL)
 public interface Proximity {
-    /** Treats all peers as equally close. */
-    Proximity NONE = (from, peers, locations) -> List.copyOf(peers);
-
     /**
      * Prefers the node itself, then its datacenter, then other datacenters. Within each group, prefers racks with the
      * node's rack name. As in Cassandra, a matching rack name counts even in another datacenter.

@@ -125,4 +125,16 @@ public final class RandomPartitions {
     public Bytes name() {
         return Bytes.utf8("%05d".formatted(random.nextInt(names)));
     }
+
+    /** Returns a copy of a query that reads in the opposite direction. */
+    public static PartitionQuery reversed(PartitionQuery query) {
+        return new PartitionQuery(
+                query.table(),
+                query.key(),
+                query.slices(),
+                query.columns(),
+                !query.reversed(),
+                query.limit(),
+                query.nowSeconds());
+    }
 }

@@ -97,7 +97,12 @@ class CapturedRingTest {
 
     private static RangeMovement bootstrap() {
         return (RangeMovement) RangeMovement.bootstrap(
-                RingView.of(before()), BENCH, JOINER, HERE, joinersTokens(), SourceChoices.strict(Proximity.NONE));
+                RingView.of(before()),
+                BENCH,
+                JOINER,
+                HERE,
+                joinersTokens(),
+                SourceChoices.strict(SourceChoices.EQUALLY_CLOSE));
     }
 
     private static double bytes(List<Transfer> transfers, String peer) {

@@ -20,7 +20,7 @@ final class ArrivalWindows {
      * The factor 1 / ln 10, which converts a peer's silence, measured in mean heartbeat intervals, to phi. Phi is the
      * negative decimal logarithm of the probability that a live peer is silent for that long.
      */
-    static final double PHI_FACTOR = 1 / StrictMath.log(10);
+    private static final double PHI_FACTOR = 1 / StrictMath.log(10);
 
     /** The cap on a sampled interval, about 3 days, which keeps the differences of intervals within an {@code int}. */
     private static final int MAX_INTERVAL_MILLIS = 1 << 28;
@@ -116,12 +116,6 @@ final class ArrivalWindows {
     /** Returns the milliseconds since the peer's last heartbeat. */
     int silenceMillis(int peer, int now) {
         return now - lastArrivalMillis[peer];
-    }
-
-    double phi(int peer, int now) {
-        return intervalCounts[peer] == 0
-                ? 0
-                : PHI_FACTOR * (now - lastArrivalMillis[peer]) / ((double) intervalSums[peer] / intervalCounts[peer]);
     }
 
     /**

@@ -44,7 +44,6 @@ public final class Gossip implements SimulatedMembershipLayer {
     private final GossipSettings settings;
     private final Directory directory = new Directory();
     private final Exchange exchange;
-    private final List<GossipEvent.Subscriber> subscribers = new ArrayList<>();
     private final SortedMap<NodeId, Generation> runningGenerations = new TreeMap<>();
     private final SortedMap<NodeId, PeerVersions> views = new TreeMap<>();
     private final QuietRounds quietRounds;
@@ -115,19 +114,6 @@ public final class Gossip implements SimulatedMembershipLayer {
     /** Returns whether a generation takes part in gossip: it has finished its shadow round, and has not stopped. */
     boolean isRunning(Generation incarnation) {
         return incarnation.equals(runningGenerations.get(incarnation.node));
-    }
-
-    /** Subscribes to the future events of all gossipers. */
-    void subscribe(GossipEvent.Subscriber subscriber) {
-        subscribers.add(subscriber);
-    }
-
-    /** Sends a gossiper's event to the subscribers. An event is a change, so it also ends the skipping of rounds. */
-    void publish(NodeId observer, GossipEvent event) {
-        quietRounds.onChange();
-        for (int i = 0; i < subscribers.size(); i++) {
-            subscribers.get(i).onEvent(observer, event);
-        }
     }
 
     void addView(NodeId node, PeerVersions view) {

@@ -1,12 +1,6 @@
 package io.ringsim.gossip.cassandra;
 
 import io.ringsim.gossip.ListenerState;
-import io.ringsim.gossip.cassandra.GossipEvent.Alive;
-import io.ringsim.gossip.cassandra.GossipEvent.Changed;
-import io.ringsim.gossip.cassandra.GossipEvent.Dead;
-import io.ringsim.gossip.cassandra.GossipEvent.Joined;
-import io.ringsim.gossip.cassandra.GossipEvent.Removed;
-import io.ringsim.gossip.cassandra.GossipEvent.Restarted;
 import io.ringsim.network.simulated.Route;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -175,7 +169,7 @@ final class PeerStates {
         notifier.markChanged(node);
 
         if (hasRestarted) {
-            gossip.publish(self, new Restarted(directory.node(node)));
+            gossip.quietRounds().onChange();
             if (wasLive) {
                 markDead(node);
             }
@@ -189,7 +183,7 @@ final class PeerStates {
             markDead(node);
         }
 
-        gossip.publish(self, new Joined(directory.node(node)));
+        gossip.quietRounds().onChange();
         if (state(node).isShutdown()) {
             markAsShutdown(node);
         }
@@ -207,11 +201,10 @@ final class PeerStates {
         }
         view.codes[node] = code;
         if (newState.version() != oldState.version()) {
-            newState.states().forEach((key, value) -> {
-                if (value.version() > incarnation.versionOf(knownCode)) {
-                    gossip.publish(self, new Changed(directory.node(node), key, value.value()));
-                }
-            });
+            if (newState.states().values().stream()
+                    .anyMatch(value -> value.version() > incarnation.versionOf(knownCode))) {
+                gossip.quietRounds().onChange();
+            }
             notifier.markChanged(node);
             if (newState.isDeadState() && !oldState.isDeadState()) {
                 markAsDeadState(node);
@@ -263,7 +256,7 @@ final class PeerStates {
         unreachable.remove(node);
         updateSlowPath(node);
         notifier.updateReachability(node);
-        gossip.publish(self, new Alive(directory.node(node)));
+        gossip.quietRounds().onChange();
     }
 
     private void markDead(int node) {
@@ -273,7 +266,7 @@ final class PeerStates {
         updateSlowPath(node);
         notifier.updateReachability(node);
         if (wasLive) {
-            gossip.publish(self, new Dead(directory.node(node)));
+            gossip.quietRounds().onChange();
         }
     }
 
@@ -409,7 +402,7 @@ final class PeerStates {
 
     /** Evicts a node and quarantines it, so that stale gossip does not bring it back. */
     private void remove(int node) {
-        gossip.publish(self, new Removed(directory.node(node)));
+        gossip.quietRounds().onChange();
         markDead(node);
         unreachable.remove(node);
         quarantine.evict(node, view.codes[node], gossip.nanos());

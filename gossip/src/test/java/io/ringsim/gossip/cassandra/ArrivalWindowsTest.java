@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests when Cassandra's failure detector marks a peer down. */
 class ArrivalWindowsTest {
     private static final int PEER = 3;
+    /** The silence, in mean heartbeat intervals, at which phi reaches the default threshold of 8. */
+    private static final double INTERVALS = 8 * Math.log(10);
 
     private final ArrivalWindows modern =
             new ArrivalWindows(GossipSettings.profile21(List.of()).failureDetection(), PeerVersions.BLOCK_SIZE);
@@ -27,7 +29,7 @@ class ArrivalWindowsTest {
 
         assertThat(silent(modern, 2_000_000 + 18_300)).isEmpty();
         assertThat(silent(modern, 2_000_000 + 18_500)).containsExactly(PEER);
-        assertThat(modern.phi(PEER, 2_000_000 + 18_421)).isCloseTo(8, within(0.02));
+        assertThat(millisToConviction(modern, PEER, 2_000_000)).isCloseTo(18_421, within(46));
     }
 
     @Test
@@ -35,26 +37,25 @@ class ArrivalWindowsTest {
         modern.report(PEER, 0);
         old.report(PEER, 0);
 
-        assertThat(modern.phi(PEER, 2_000)).isCloseTo(1 / Math.log(10), within(1e-9));
-        assertThat(old.phi(PEER, 500)).isCloseTo(1 / Math.log(10), within(1e-9));
+        assertThat(millisToConviction(modern, PEER, 0)).isCloseTo((int) (2_000 * INTERVALS), within(1));
+        assertThat(millisToConviction(old, PEER, 0)).isCloseTo((int) (500 * INTERVALS), within(1));
     }
 
     @Test
     void doesNotCountLongIntervalsFromProfile21On() {
         beat(modern, 0, 10_000, 1_000);
         beat(old, 0, 10_000, 1_000);
-        double before = modern.phi(PEER, 11_000);
-        double oldBefore = old.phi(PEER, 11_000);
+        int before = millisToConviction(modern, PEER, 10_000);
+        int oldBefore = millisToConviction(old, PEER, 10_000);
         modern.report(PEER, 50_000);
         old.report(PEER, 50_000);
 
-        assertThat(modern.phi(PEER, 51_000)).isEqualTo(before);
-        assertThat(old.phi(PEER, 51_000)).isLessThan(oldBefore / 2);
+        assertThat(millisToConviction(modern, PEER, 50_000)).isEqualTo(before);
+        assertThat(millisToConviction(old, PEER, 50_000)).isGreaterThan(oldBefore * 2);
     }
 
     @Test
     void ignoresAPeerWithoutHeartbeats() {
-        assertThat(modern.phi(PEER, 1_000_000)).isZero();
         assertThat(silent(modern, 1_000_000)).isEmpty();
     }
 
@@ -80,8 +81,8 @@ class ArrivalWindowsTest {
                 window.remove();
             }
             double mean = window.stream().mapToInt(Integer::intValue).average().orElseThrow();
-            double phi = 10_000 / mean / Math.log(10);
-            assertThat(modern.phi(PEER, now + 10_000)).isCloseTo(phi, within(i < 990 ? 1e-9 : 0.05 * phi));
+            int expected = (int) (mean * INTERVALS);
+            assertThat(millisToConviction(modern, PEER, now)).isCloseTo(expected, within(i < 990 ? 1 : expected / 20));
         }
     }
 
@@ -126,7 +127,7 @@ class ArrivalWindowsTest {
             }
             together.applyHeartbeats(entries, codes, 0, codes.length, now);
             for (int i = 0; i < codes.length; i++) {
-                assertThat(together.phi(i, now + 999)).isEqualTo(single.phi(i, now + 999));
+                assertThat(millisToConviction(together, i, now)).isEqualTo(millisToConviction(single, i, now));
                 assertThat(codes[i]).isGreaterThanOrEqualTo(entries[i]);
             }
         }
@@ -136,6 +137,10 @@ class ArrivalWindowsTest {
         for (int now = from; now <= to; now += every) {
             arrivals.report(PEER, now);
         }
+    }
+
+    private static int millisToConviction(ArrivalWindows arrivals, int peer, int now) {
+        return arrivals.convictSilentPeers(new long[] {1L << peer}, now, any -> {});
     }
 
     private static List<Integer> silent(ArrivalWindows arrivals, int now) {

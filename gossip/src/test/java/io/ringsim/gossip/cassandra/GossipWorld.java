@@ -29,9 +29,6 @@ final class GossipWorld implements AutoCloseable {
     /** The latest announcement of each active node. */
     final SortedMap<String, String> announced = new TreeMap<>();
 
-    /** The events of all gossipers, such as {@code 1.5s n1: Alive[node=n2]}. */
-    final List<String> events = new ArrayList<>();
-
     /** The settings of nodes that do not use the shared ones. */
     final SortedMap<String, GossipSettings> own = new TreeMap<>();
 
@@ -48,12 +45,6 @@ final class GossipWorld implements AutoCloseable {
                 simulation,
                 (node, location, generation, schema) ->
                         gossip.member(node, location, generation, schema, own.getOrDefault(node.value(), settings)));
-    }
-
-    GossipWorld recording() {
-        gossip.subscribe((by, event) ->
-                events.add(seconds() + "s " + by + ": " + event.getClass().getSimpleName() + " " + event.node()));
-        return this;
     }
 
     /** Starts nodes {@code n1} to {@code nN} as ring members, and lets them discover each other. */

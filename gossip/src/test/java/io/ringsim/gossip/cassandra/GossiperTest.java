@@ -54,26 +54,26 @@ class GossiperTest {
     }
 
     @Test
-    void subscribersReceiveJoinedBeforeAlive() {
-        try (var world = new GossipWorld(4).ring(2).recording()) {
+    void aNewNodeIsReportedBeforeItIsMarkedUp() {
+        try (var world = new GossipWorld(4).ring(2)) {
             world.start("n3");
             world.announce("n3", Status.BOOT, 3);
             world.run(20);
 
-            assertThat(ofNode(world, "n1", "n3")).startsWith("Joined", "Alive");
+            assertThat(ofNode(world, "n1", "n3")).startsWith("knows n3 BOOT [3]", "up n3");
         }
     }
 
     @Test
     void aRestartIsReportedAndReplacesTheWholeState() {
-        try (var world = new GossipWorld(5).ring(4).recording()) {
+        try (var world = new GossipWorld(5).ring(4)) {
             world.crash("n3");
             world.run(3);
             world.start("n3");
             world.announce("n3", Status.NORMAL, 33);
             world.run(20);
 
-            assertThat(ofNode(world, "n1", "n3")).startsWith("Restarted", "Dead", "Joined", "Alive");
+            assertThat(ofNode(world, "n1", "n3")).endsWith("knows n3 NORMAL [33]", "down n3", "up n3");
             assertThat(world.agrees()).isTrue();
             assertThat(world.violations()).isEmpty();
         }
@@ -133,7 +133,7 @@ class GossiperTest {
 
     @Test
     void aJoiningNodeStopsWithoutAnAnnouncementAndIsEvicted() {
-        try (var world = new GossipWorld(19).ring(3).recording()) {
+        try (var world = new GossipWorld(19).ring(3)) {
             world.start("n4");
             world.announce("n4", Status.BOOT, 4);
             world.run(30);
@@ -141,7 +141,8 @@ class GossiperTest {
             world.run(60);
 
             assertThat(world.network.traffic().total()).doesNotContainKey("Shutdown");
-            assertThat(ofNode(world, "n1", "n4")).containsExactly("Joined", "Alive", "Dead", "Removed");
+            assertThat(ofNode(world, "n1", "n4"))
+                    .containsExactly("knows n4 BOOT [4]", "up n4", "down n4", "removed n4");
         }
     }
 
@@ -191,7 +192,7 @@ class GossiperTest {
 
     @Test
     void aNewNodeStaysInItsShadowRoundUntilASeedReplies() {
-        try (var world = new GossipWorld(11).ring(3).recording()) {
+        try (var world = new GossipWorld(11).ring(3)) {
             var cut = world.network.partition(LinkSet.around(GossipWorld.ids("n4")));
             var sentByNewNode = new ArrayList<String>();
             world.network.observe(new NetworkObserver() {
@@ -210,7 +211,7 @@ class GossiperTest {
             world.run(30);
 
             assertThat(world.agrees()).isTrue();
-            assertThat(world.events).anyMatch(event -> event.endsWith("n1: Joined n4"));
+            assertThat(world.received("n1").up()).contains("n4");
         }
     }
 
@@ -252,14 +253,14 @@ class GossiperTest {
 
     @Test
     void aNodeWithoutAStatusIsAFatClientAndLeavesNoTrace() {
-        try (var world = new GossipWorld(14).ring(3).recording()) {
+        try (var world = new GossipWorld(14).ring(3)) {
             world.start("n9");
             world.run(20);
-            assertThat(ofNode(world, "n1", "n9")).startsWith("Joined", "Alive");
+            assertThat(world.gossip.statesKnownBy(GossipWorld.id("n1"))).hasSize(4);
             world.crash("n9");
             world.run(40);
 
-            assertThat(ofNode(world, "n1", "n9")).contains("Removed");
+            assertThat(world.gossip.statesKnownBy(GossipWorld.id("n1"))).hasSize(3);
             assertThat(world.received("n1").events()).noneMatch(event -> event.contains("n9"));
         }
     }
@@ -340,12 +341,14 @@ class GossiperTest {
     void theSameSeedGivesTheSameHistory() {
         var histories = new ArrayList<List<String>>();
         for (long seed : new long[] {5, 5, 6}) {
-            try (var world = new GossipWorld(seed).recording().ring(6)) {
+            try (var world = new GossipWorld(seed).ring(6)) {
                 world.network.impair(LinkSet.all(), 0.2, 0, 0);
                 world.announce("n3", Status.LEAVING, 3);
                 world.crash("n4");
                 world.run(40);
-                histories.add(world.events);
+                histories.add(world.members.all().values().stream()
+                        .flatMap(view -> view.events().stream())
+                        .toList());
             }
         }
 
@@ -360,12 +363,11 @@ class GossiperTest {
         };
     }
 
-    /** Returns the types of the events that one node's subscribers received about another node. */
+    /** Returns the events that one node's listener received about another node, without their times. */
     private static List<String> ofNode(GossipWorld world, String by, String of) {
-        return world.events.stream()
+        return world.received(by).events().stream()
                 .map(event -> event.substring(event.indexOf(' ') + 1))
-                .filter(event -> event.startsWith(by + ": ") && event.endsWith(" " + of))
-                .map(event -> event.substring(by.length() + 2, event.lastIndexOf(' ')))
+                .filter(event -> event.contains(" " + of))
                 .toList();
     }
 

@@ -81,15 +81,10 @@ public final class HostProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a host.
+     * Starts a host, and runs a check after it has locked its data directory and before it binds any port.
      *
      * @throws IOException if the data directory is locked or belongs to another ring, or if an address cannot be bound
      */
-    public static HostProcess start(HostConfig config) throws IOException {
-        return start(config, () -> {});
-    }
-
-    /** Starts a host, and runs a check after it has locked its data directory and before it binds any port. */
     public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
         // The directories are checked before the lock, so that a misplaced or empty first directory is not claimed.

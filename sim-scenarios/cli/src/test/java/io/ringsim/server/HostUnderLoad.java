@@ -74,7 +74,7 @@ final class HostUnderLoad {
     /** Takes three arguments: the configuration file, the file for acknowledged writes, and the key prefix. */
     public static void main(String[] arguments) throws Exception {
         var config = HostConfig.read(Path.of(arguments[0]));
-        var process = HostProcess.start(config);
+        var process = HostProcess.start(config, () -> {});
         var host = new HostUnderLoad(process, config);
         var writer = new Thread(() -> host.write(Path.of(arguments[1]), arguments[2]), "writer");
         var listener = new Thread(() -> host.listen(writer), "listener");

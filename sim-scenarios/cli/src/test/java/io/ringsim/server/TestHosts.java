@@ -62,7 +62,7 @@ public final class TestHosts {
 
     /** Starts a host in this JVM. If it terminates without a request to stop, every {@link Wait} fails. */
     static HostProcess start(HostConfig config) throws IOException {
-        var host = HostProcess.start(config);
+        var host = HostProcess.start(config, () -> {});
         var terminated = host.system().getWhenTerminated().toCompletableFuture();
         Wait.watch(() -> Optional.of(host.system())
                 .filter(system -> terminated.isDone())

@@ -18,7 +18,6 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.storage.engine.EngineSettings;
-import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -336,12 +335,6 @@ public record HostSettings(
     /** {@return a copy with other storage engine settings} */
     @API(status = API.Status.INTERNAL)
     public HostSettings with(EngineSettings changed) {
-        return with(tuning.with(changed));
-    }
-
-    /** {@return a copy with other streaming settings} */
-    @API(status = API.Status.INTERNAL)
-    public HostSettings with(StreamingSettings changed) {
         return with(tuning.with(changed));
     }
 

@@ -76,10 +76,10 @@ class RingHostTest {
                 Partitioner.MURMUR3,
                 List.of(new Keyspace("shop", replication)),
                 List.of(TableMetadata.standard(ORDERS)));
-        return HostSettings.of(ring, "h", EAST, 1, Path.of("unused"))
+        var settings = HostSettings.of(ring, "h", EAST, 1, Path.of("unused"))
                 .with(HostSettings.Joining.defaults().asSeed())
-                .with(EngineSettings.simulated())
-                .with(StreamingSettings.defaults().withThroughput(16_384, 16_384));
+                .with(EngineSettings.simulated());
+        return settings.with(settings.tuning().with(StreamingSettings.defaults().withThroughput(16_384, 16_384)));
     }
 
     @BeforeEach

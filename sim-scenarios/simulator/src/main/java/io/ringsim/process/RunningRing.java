@@ -31,7 +31,6 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.Trace;
-import io.ringsim.setup.HostLayout;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
@@ -152,22 +151,11 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     /**
      * Starts a ring from a design, and runs the simulation until all members are NORMAL.
      *
-     * @param design the initial members, keyspaces and data
-     * @param simulationSettings the simulation settings, including the seed; the scheduling policy is taken from {@code settings}
-     * @return the running ring, which the caller must close
-     * @throws IllegalStateException if the members do not come up
-     */
-    public static RunningRing start(RingDesign design, RingSettings settings, SimulationSettings simulationSettings) {
-        return start(design, settings, simulationSettings, StartOptions.of(HostLayout.DEFAULTS), ring -> {});
-    }
-
-    /**
-     * Starts a ring whose first start can be observed.
-     *
      * @param design the members and their data
-     * @param simulationSettings the seed and the limits
+     * @param simulationSettings the seed and the limits; the scheduling policy is taken from {@code settings}
      * @param beforeStart receives the ring before it has nodes
      * @return the running ring, which the caller must close
+     * @throws IllegalStateException if the members do not come up
      */
     public static RunningRing start(
             RingDesign design,

@@ -20,6 +20,7 @@ import io.ringsim.input.Source;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.setup.HostLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -63,7 +64,11 @@ class RequestLatencyTest {
                 Source.of("load.yaml", "ringsim: 1\n" + yaml), Path.of("."), List.of(), new Problems());
         var ring = ScenarioRing.of(scenario, 1);
         return RunningRing.start(
-                ring.design(), ring.settings(), SimulationSettings.defaults().seed(1));
+                ring.design(),
+                ring.settings(),
+                SimulationSettings.defaults().seed(1),
+                StartOptions.of(HostLayout.DEFAULTS),
+                any -> {});
     }
 
     @Test

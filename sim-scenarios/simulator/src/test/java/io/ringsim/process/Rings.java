@@ -14,6 +14,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.setup.HostLayout;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.setup.TokenAllocation;
@@ -102,7 +103,11 @@ public final class Rings {
 
     public RunningRing start() {
         return RunningRing.start(
-                design(), settings, SimulationSettings.defaults().seed(seed));
+                design(),
+                settings,
+                SimulationSettings.defaults().seed(seed),
+                StartOptions.of(HostLayout.DEFAULTS),
+                any -> {});
     }
 
     RingDesign design() {

@@ -10,9 +10,6 @@ import java.util.Optional;
 public final class SimulatedFaults {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Chooses the lengths of short reads. Present while that fault is injected. */
-    private Optional<Randomness> shortReadRandom = Optional.empty();
-
     /** Chooses the changes that survive a hang. Present while a hang is scheduled. */
     private Optional<Randomness> hangRandom = Optional.empty();
 
@@ -23,11 +20,6 @@ public final class SimulatedFaults {
     private boolean forcesFail;
     private boolean isReadOnly;
     private double slowdown = 1;
-
-    /** Makes every read that is allowed to be short return a random number of bytes. */
-    public void injectShortReads(Randomness random) {
-        shortReadRandom = Optional.of(random);
-    }
 
     /** Schedules a power loss at the given operation, which may be partly applied. See {@link SimulatedDisk#crash}. */
     public void failAt(long operation) {
@@ -115,11 +107,6 @@ public final class SimulatedFaults {
 
     public boolean isReadOnly() {
         return isReadOnly;
-    }
-
-    /** Returns the number of bytes that a read of {@code length} bytes actually reads. */
-    int chooseReadLength(int length) {
-        return shortReadRandom.isPresent() && length > 1 ? shortReadRandom.get().nextInt(1, length + 1) : length;
     }
 
     /** Returns the duration, in nanoseconds, of an operation that takes {@code nanos} without faults. */

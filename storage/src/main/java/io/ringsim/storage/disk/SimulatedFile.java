@@ -42,7 +42,7 @@ final class SimulatedFile implements DiskFile {
         if (remaining <= 0) {
             return -1;
         }
-        int length = disk.faults().chooseReadLength((int) Math.min(remaining, into.remaining()));
+        int length = (int) Math.min(remaining, into.remaining());
         disk.chargeRead(length);
         contents.read(position, length, into);
         return length;

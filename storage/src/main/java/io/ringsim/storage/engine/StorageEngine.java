@@ -315,10 +315,6 @@ public final class StorageEngine implements Closeable {
         return log;
     }
 
-    public MemtablePool memory() {
-        return context.memory();
-    }
-
     /**
      * Closes all files and releases the disk lock, without flushing: the commit log has all memtable data. All
      * {@link Io} tasks of the engine must have finished.

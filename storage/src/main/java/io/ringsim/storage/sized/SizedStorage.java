@@ -175,7 +175,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                             read.sstable() + " of " + read.table() + " is no longer selected for streaming"));
             return this;
         }
-        boolean isCorrupt = disk.faults().takeReadCorruption(read.table(), read.sstable(), read.offset());
+        boolean isCorrupt = disk.faults().takeReadCorruption(read.offset());
         replyAfterChunk(
                 read.isPaced(),
                 DiskQueue.nanosFor(read.length(), settings.readBytesPerSecond()),
@@ -190,15 +190,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             write.replyTo().tell(refusal.get());
             return this;
         }
-        boolean isCorrupt = disk.faults().takeWriteCorruption(write.offset());
-        disk.appendToStream(write.id(), write.sequence(), isCorrupt ? 0 : write.length());
+        disk.appendToStream(write.id(), write.sequence(), write.length());
         replyAfterChunk(
                 write.isPaced(),
                 DiskQueue.nanosFor(write.length(), settings.writeBytesPerSecond()),
                 write.replyTo(),
-                isCorrupt
-                        ? new StreamStore.Corrupt(write.sequence(), "the data was corrupted while being written")
-                        : new StreamStore.ChunkWritten());
+                new StreamStore.ChunkWritten());
         return this;
     }
 

@@ -35,10 +35,6 @@ public final class MemtablePool {
         return usedBytes.get();
     }
 
-    public synchronized int waitingWrites() {
-        return waitingWrites.size();
-    }
-
     /**
      * Returns true if a write may proceed. Otherwise queues {@code writer}, to be run once when memory is available. An
      * admitted write may exceed the remaining budget, so that no write is too large to be admitted.

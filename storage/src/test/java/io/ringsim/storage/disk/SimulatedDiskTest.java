@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.disk.FileContents;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,15 +20,23 @@ class SimulatedDiskTest {
     private final SimulatedDisk disk = SimulatedDisk.empty();
 
     @Test
-    void returnsShortReadsWhenTheFaultIsInjected() throws IOException {
+    void readFullyContinuesAfterShortReads() throws IOException {
         try (var file = disk.create("a")) {
-            file.write(ByteBuffer.allocate(10_000), 0);
-            disk.faults().injectShortReads(Randomness.of(1));
+            var content = new byte[] {1, 2, 3};
+            file.write(ByteBuffer.wrap(content), 0);
+            InvocationHandler oneByteAtATime = (proxy, method, args) -> {
+                if (method.isDefault()) {
+                    return InvocationHandler.invokeDefault(proxy, method, args);
+                }
+                ((ByteBuffer) args[0]).put(file.view((long) args[1], 1));
+                return 1;
+            };
+            var slowFile = (DiskFile) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {DiskFile.class}, oneByteAtATime);
 
-            var buffer = ByteBuffer.allocate(10_000);
-            assertThat(file.read(buffer, 0)).isBetween(1, 9_999);
-            file.readFully(buffer.clear(), 0);
-            assertThat(buffer.hasRemaining()).isFalse();
+            var buffer = ByteBuffer.allocate(content.length);
+            slowFile.readFully(buffer, 0);
+            assertThat(buffer.array()).isEqualTo(content);
         }
     }
 

@@ -265,13 +265,10 @@ class AcknowledgementTest {
         }
 
         assertThat(held.flushes).isNotEmpty();
-        assertThat(engine.memory().waitingWrites()).isGreaterThan(50);
-        assertThat(reported.stream().filter(WriteResult::isOpen))
-                .hasSize(engine.memory().waitingWrites());
+        assertThat(reported.stream().filter(WriteResult::isOpen)).hasSizeGreaterThan(50);
         assertThat(reported).allMatch(each -> each.refused.isEmpty());
         held.release();
         world.pass(Duration.ofSeconds(10));
-        assertThat(engine.memory().waitingWrites()).isZero();
         assertThat(reported).allMatch(each -> each.acknowledged == 1 && each.refused.isEmpty());
         for (int i = 0; i < 100; i++) {
             assertThat(isThere(engine, i)).as("write %d", i).isTrue();

@@ -220,6 +220,5 @@ class ConcurrentEngineTest {
             assertThat(whole(engine, LINES, key).rowCount()).isOne();
         }
         assertThat(rows).isEqualTo(2L * WRITERS * writes);
-        assertThat(engine.memory().waitingWrites()).isZero();
     }
 }

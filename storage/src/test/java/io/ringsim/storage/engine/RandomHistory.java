@@ -9,6 +9,7 @@ import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Position;
+import io.ringsim.data.RandomPartitions;
 import io.ringsim.data.RangeTombstone;
 import io.ringsim.data.Row;
 import io.ringsim.data.Slice;
@@ -178,6 +179,6 @@ final class RandomHistory {
         if (query.isNamed() && random.withProbability(0.5)) {
             query = query.withColumns(List.of(Bytes.utf8("c" + random.nextInt(3))));
         }
-        return random.withProbability(0.3) ? query.reverse() : query;
+        return random.withProbability(0.3) ? RandomPartitions.reversed(query) : query;
     }
 }

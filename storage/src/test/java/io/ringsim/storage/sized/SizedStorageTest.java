@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -90,7 +91,12 @@ class SizedStorageTest {
     }
 
     private static StreamStore.Select select(ActorRef<Object> replyTo) {
-        return new StreamStore.Select("s", List.of(new KeyspaceRanges("shop", List.of(range(0, 500)))), replyTo);
+        return new StreamStore.Select(
+                "s",
+                List.of(new KeyspaceRanges("shop", List.of(range(0, 500)))),
+                Optional.empty(),
+                Optional.empty(),
+                replyTo);
     }
 
     private static StreamStore.Write write(int sequence, int length, ActorRef<Object> replyTo) {
@@ -204,25 +210,21 @@ class SizedStorageTest {
     }
 
     @Test
-    void transientCorruptionOccursOncePerFileAndPermanentCorruptionAlways() {
+    void aReadIsCorruptedOnlyAsOftenAsInjected() {
         var store = start();
         tell(store, SizedStorageTest::select);
         disk.faults().corruptNextReads(1);
-        disk.faults().corruptPermanently(TABLE, "nb-3-big-Data.db");
         answers.clear();
 
-        for (var sstable : List.of("nb-1-big-Data.db", "nb-1-big-Data.db", "nb-3-big-Data.db", "nb-3-big-Data.db")) {
+        for (var sstable : List.of("nb-1-big-Data.db", "nb-1-big-Data.db")) {
             tell(store, replyTo -> new StreamStore.Read("s", TABLE, sstable, 0, MIB, false, replyTo));
         }
         tell(store, replyTo -> new StreamStore.Read("s", TABLE, "nb-9-big-Data.db", 0, MIB, false, replyTo));
 
-        assertThat(answers.subList(0, 4))
+        assertThat(answers.subList(0, 2))
                 .containsExactly(
-                        new StreamStore.ChunkRead(true, Bytes.EMPTY),
-                        new StreamStore.ChunkRead(false, Bytes.EMPTY),
-                        new StreamStore.ChunkRead(true, Bytes.EMPTY),
-                        new StreamStore.ChunkRead(true, Bytes.EMPTY));
-        assertThat(answers.get(4)).isInstanceOf(StreamStore.IoFailed.class);
+                        new StreamStore.ChunkRead(true, Bytes.EMPTY), new StreamStore.ChunkRead(false, Bytes.EMPTY));
+        assertThat(answers.get(2)).isInstanceOf(StreamStore.IoFailed.class);
     }
 
     @Test

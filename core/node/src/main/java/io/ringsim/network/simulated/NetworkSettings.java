@@ -65,11 +65,6 @@ public record NetworkSettings(
         return new NetworkSettings(sameDatacenter, betweenDatacenters, bytesPerSecond, bytesPerSecond, tcp);
     }
 
-    /** {@return a copy with the given TCP settings} */
-    public NetworkSettings with(Tcp newTcp) {
-        return new NetworkSettings(sameDatacenter, betweenDatacenters, egress, ingress, newTcp);
-    }
-
     /**
      * The TCP timeouts of reliable channels. Immutable.
      *

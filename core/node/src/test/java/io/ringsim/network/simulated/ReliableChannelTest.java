@@ -279,7 +279,10 @@ class ReliableChannelTest {
                 defaults.userTimeout(),
                 new TreeMap<>(Collections.singletonMap("post", Duration.ofSeconds(3))),
                 defaults.keepAlive());
-        var brisk = new NetworkWorld(1, NetworkWorld.steadySettings().with(tcp)).attach(N1, N2);
+        var steady = NetworkWorld.steadySettings();
+        var settings = new NetworkSettings(
+                steady.sameDatacenter(), steady.betweenDatacenters(), steady.egress(), steady.ingress(), tcp);
+        var brisk = new NetworkWorld(1, settings).attach(N1, N2);
         brisk.network.partition(BOTH_WAYS);
 
         brisk.sendReliable(N1, N2, "a");

@@ -102,7 +102,8 @@ class RangeMovementTest {
             var tokens = Rings.tokens(before.partitioner(), 1 + random.nextInt(6), random);
             var after = before.with(JOINER, location, tokens);
             var keyspaces = keyspaces(Rings.strategies(random));
-            var choice = SourceChoice.relaxed(random.nextBoolean() ? Proximity.NONE : Proximity.BY_LOCATION);
+            var choice =
+                    SourceChoice.relaxed(random.nextBoolean() ? SourceChoices.EQUALLY_CLOSE : Proximity.BY_LOCATION);
             var plan = RangeMovement.bootstrap(
                     RingView.of(before),
                     keyspaces,
@@ -283,7 +284,8 @@ class RangeMovementTest {
             var before = Rings.ring(Rings.partitioner(random), 3 + random.nextInt(8), 6, 1, 3, random);
             var dead = Rings.oneOf(before.nodes(), random);
             var keyspace = new Keyspace("k", new SimpleStrategy(2));
-            var choice = SourceChoices.withAlive(SourceChoice.relaxed(Proximity.NONE), node -> !node.equals(dead));
+            var choice = SourceChoices.withAlive(
+                    SourceChoice.relaxed(SourceChoices.EQUALLY_CLOSE), node -> !node.equals(dead));
 
             var movement = movement(RangeMovement.replace(
                     RingView.of(before), List.of(keyspace), dead, JOINER, before.location(dead), choice));

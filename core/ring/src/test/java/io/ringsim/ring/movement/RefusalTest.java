@@ -28,8 +28,8 @@ class RefusalTest {
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");
     private static final NodeId N9 = new NodeId("n9");
-    private static final SourceChoice STRICT = SourceChoices.strict(Proximity.NONE);
-    private static final SourceChoice RELAXED = SourceChoice.relaxed(Proximity.NONE);
+    private static final SourceChoice STRICT = SourceChoices.strict(SourceChoices.EQUALLY_CLOSE);
+    private static final SourceChoice RELAXED = SourceChoice.relaxed(SourceChoices.EQUALLY_CLOSE);
 
     private static List<Token> tokens(long... values) {
         var tokens = new ArrayList<Token>();
