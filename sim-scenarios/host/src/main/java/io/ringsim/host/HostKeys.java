@@ -163,7 +163,7 @@ public final class HostKeys {
      * Reports the keys of a section that are not among the known names. For a standalone process these are warnings,
      * which {@code --check} shows. An application has no such option, so they are errors there.
      */
-    void checkNames(String path, ConfigObject section, Collection<String> knownNames) {
+    public void checkNames(String path, ConfigObject section, Collection<String> knownNames) {
         for (var name : new TreeSet<>(section.keySet())) {
             if (!knownNames.contains(name)) {
                 report(

@@ -3,6 +3,7 @@ package io.ringsim.host.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
@@ -109,6 +110,8 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         // Reading a key records its problems, so every key is read before throwIfAny() reports them together.
         var keys = new HostKeys(file, resolved.getConfig(ROOT), problems);
         var settings = keys.settings();
+        keys.checkNames(
+                "ringsim", sectionsOf(resolved), sectionsOf(defaults.get()).keySet());
         keys.checkGcThresholds();
         keys.checkInternodeTls(
                 resolved.hasPath(SchemaFileUpdater.STORAGE_CONF) ? "RINGSIM_JAVA_OPTS=-D" + ROOT + "." : "");
@@ -121,6 +124,17 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         warnOfDowningSettings(file, resolved, defaults, problems);
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
+    }
+
+    /** Returns the sections directly below {@code ringsim}. Each is read by another module, which cannot notice a misspelt one. */
+    private static ConfigObject sectionsOf(Config config) {
+        var sections = config.getObject("ringsim");
+        for (var entry : config.getObject("ringsim").entrySet()) {
+            if (!(entry.getValue() instanceof ConfigObject)) {
+                sections = sections.withoutKey(entry.getKey());
+            }
+        }
+        return sections;
     }
 
     private static void checkArteryTransport(Path file, Config resolved, Supplier<Config> defaults, Problems problems) {

@@ -110,6 +110,16 @@ class HostConfigTest {
     }
 
     @Test
+    void anUnknownSectionGetsAWarning() throws IOException {
+        var config = read("""
+            ringsim.host { name = h1, seeds = ["127.0.0.1:25520"] }
+            ringsim.streamin.window = 1MiB
+            """);
+
+        assertThat(config.warnings()).anyMatch(warning -> warning.headline().contains("unknown key ringsim.streamin"));
+    }
+
+    @Test
     void anUnknownKeyGetsAWarningWithASuggestion() throws IOException {
         var config = read("""
             ringsim.host {
