@@ -47,7 +47,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -200,7 +199,7 @@ final class MetricDefinitions {
         };
         var metric = new Metric(statistic.metricName(), unit, direction, description);
         var title = Optional.of(statistic.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        Set<Trait> traits = Set.of(MEAN, MAX, AVAILABILITY).contains(statistic) ? Set.of(DETAIL) : Set.of();
+        List<Trait> traits = List.of(MEAN, MAX, AVAILABILITY).contains(statistic) ? List.of(DETAIL) : List.of();
         rows.add(new Row(
                 metric, REQUESTS, growth, (scope, any) -> formula.apply(scope), Optional.of(statistic), title, traits));
     }
@@ -248,7 +247,7 @@ final class MetricDefinitions {
     /** Adds a metric whose formula also takes a subject: the name of an operation, step, keyspace or node. */
     private void addPerSubject(
             Metric metric, Source source, Growth growth, BiFunction<Scope, String, Reading> formula, Trait... traits) {
-        rows.add(new Row(metric, source, growth, formula, Optional.empty(), Optional.empty(), Set.of(traits)));
+        rows.add(new Row(metric, source, growth, formula, Optional.empty(), Optional.empty(), List.of(traits)));
     }
 
     /** Sets the title of the row that was added last. */

@@ -95,7 +95,7 @@ public final class MetricTable {
             BiFunction<Scope, String, Reading> formula,
             Optional<RequestStatistic> statistic,
             Optional<String> title,
-            Set<Trait> traits) {}
+            List<Trait> traits) {}
 
     /** The names that stand for the placeholders and the groups of requests in a run. */
     public record Subjects(Map<Source, List<String>> names, Map<Dimension, List<String>> groups) {}
