@@ -99,7 +99,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
-          description: ringsim info names the file. Restore it from a snapshot, or move the table's directory out of each data directory and repair the node.
+          description: ringsim info names the file. Repair the node, which fetches the table from the other replicas.
 
       - alert: RingSimLongAbsence
         expr: ringsim_tables_past_gc_grace > 0

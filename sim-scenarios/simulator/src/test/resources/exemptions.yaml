@@ -11,9 +11,9 @@ lost-disk: |
     - { at: 0s, fault: loss, message: MUTATION, from: n3, for: 11s }
     - { at: 10s, fault: lose-disk, node: n3 }
     - { at: 40s, do: replace, dead: n3 }
-corrupt-file: |
+bit-rot: |
   3 3
-  timeline: [{ at: 1s, fault: corrupt-file, node: n2, files: 1 }]
+  timeline: [{ at: 1s, fault: bit-rot, node: n2, files: 1 }]
 former-replica: |
   3 2
   workload: { mix: { writes: 100% }, requests: 30, consistency: ALL }
@@ -180,7 +180,7 @@ corrupt-transfer: |
 damaged-file-streamed: |
   4 3
   timeline:
-    - { at: 1s, fault: corrupt-file, node: n3, files: 4 }
+    - { at: 1s, fault: bit-rot, node: n3, files: 4 }
     - { at: 2s, do: decommission, node: n3 }
   expect: [{ operation: decommission n3, outcome: failed }]
 disk-too-small: |

@@ -23,7 +23,7 @@ workload:
   equal_timestamps: 1%
   clock_skew: 2s
 timeline:
-  - { at: 30s, fault: corrupt-file, node: n1, files: 10 }
+  - { at: 30s, fault: bit-rot, node: n1, files: 10 }
 expect:
   - { acknowledged_writes_lost: 0 }
 limits: { virtual: 1h, events: 5M }

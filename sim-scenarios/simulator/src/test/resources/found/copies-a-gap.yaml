@@ -2,7 +2,7 @@
 ringsim: 1
 name: copies-a-gap
 profile: "2.1"
-seed: 410
+seed: 418
 ring:
   datacenters:
     dc1:

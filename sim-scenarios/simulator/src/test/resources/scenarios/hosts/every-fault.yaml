@@ -31,10 +31,11 @@ timeline:
   - { after: previous, wait: 20s, fault: lose-disk, node: n4 }
   - { after: previous, wait: 10s, do: replace, dead: n4, node: n5, retry: 5s }
   - { with: previous, fault: corrupt-message, rate: 10%, for: 20s }
+  - { with: previous, fault: corrupt-file, node: n1 }
   - { at: 3m30s, fault: bandwidth, node: n1, rate: 10KiB/s, for: 2s }
   - { after: previous, fault: reset, between: [n1, n2] }
   - { at: 4m, fault: partition, between: [n3, all], for: 90s }
   - { at: 3m38s, fault: disk-full, node: n3, for: 4s }
   - { at: 3m39s, do: create, table: t, node: n1 }
   - { at: 3m45s, fault: wrong-directory, node: n2, restart_after: 1s }
-  - { at: 7m, fault: corrupt-file, node: n1 }
+  - { at: 7m, fault: bit-rot, node: n1 }

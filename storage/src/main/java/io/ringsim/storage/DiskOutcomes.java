@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.Rejection;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.ReadTooLargeException;
 import io.ringsim.storage.table.TableDroppedException;
@@ -19,6 +20,11 @@ final class DiskOutcomes {
 
     static String messageOf(IOException failure) {
         return requireNonNullElse(failure.getMessage(), "disk I/O error");
+    }
+
+    static Maintenance.Failed toFailure(IOException failure) {
+        var failed = StreamStore.IoFailed.of(failure);
+        return new Maintenance.Failed(failed.cause(), failed.reason());
     }
 
     static LocalStore.Refused toRefusal(IOException failure) {
@@ -56,9 +62,8 @@ final class DiskOutcomes {
     static <T, A> Io.Outcome<T> replyingTo(
             ActorRef<? super A> replyTo,
             Function<T, ? extends A> toMessage,
-            Function<String, ? extends A> toFailureMessage) {
+            Function<IOException, ? extends A> toFailureMessage) {
         return Io.Outcome.of(
-                value -> replyTo.tell(toMessage.apply(value)),
-                reason -> replyTo.tell(toFailureMessage.apply(messageOf(reason))));
+                value -> replyTo.tell(toMessage.apply(value)), reason -> replyTo.tell(toFailureMessage.apply(reason)));
     }
 }

@@ -91,6 +91,7 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io, Wit
                 .ifPresent(table ->
                         tables.add(new TableRanges(table, Coverage.of(allRanges).ranges())));
 
+        tables.removeIf(request -> !select.includes(request.table().table().id()));
         // A repair reports the tables that it omits. The receiver of any other stream relies on getting all rows.
         boolean isPartial = tables.removeIf(
                 request -> withheld.mayHaveRowsIn(request.table().table().id()));

@@ -6,7 +6,6 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Mutation;
-import io.ringsim.data.Partition;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.network.MemoryBudget;
@@ -206,15 +205,16 @@ final class OpenStore {
         submitRead(
                 pointReadExecutor,
                 () -> readPartition(read),
-                Io.Outcome.of(rows -> read.replyTo().tell(new LocalStore.Rows(rows)), replyingRefused(read.replyTo())));
+                Io.Outcome.of(read.replyTo()::tell, replyingRefused(read.replyTo())));
         return Behaviors.same();
     }
 
-    private Partition readPartition(LocalStore.Read read) throws IOException {
+    private LocalStore.Rows readPartition(LocalStore.Read read) throws IOException {
+        long refetchId = engine.tables().refetchIdFor(read.query());
         diskTime.beginRead();
         var partition = engine.read(read.query(), read.tracing().forStage(Tracing.Stage.READ));
         diskTime.endRead(partition.dataSize());
-        return partition;
+        return new LocalStore.Rows(partition, refetchId);
     }
 
     private Behavior<LocalStore.Command> onReadRange(LocalStore.ReadRange read) {
@@ -299,7 +299,7 @@ final class OpenStore {
         replaceRecord(
                 command.record(),
                 DiskOutcomes.replyingTo(
-                        command.replyTo(), written -> new Maintenance.Done(/* bytes= */ 0), Maintenance.Failed::new));
+                        command.replyTo(), written -> new Maintenance.Done(/* bytes= */ 0), DiskOutcomes::toFailure));
         return Behaviors.same();
     }
 

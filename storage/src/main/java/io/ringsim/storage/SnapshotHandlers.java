@@ -71,13 +71,13 @@ final class SnapshotHandlers {
         flushAndTake(
                 take.spec(),
                 take.ttl(),
-                DiskOutcomes.replyingTo(take.replyTo(), Maintenance.Done::new, Maintenance.Failed::new));
+                DiskOutcomes.replyingTo(take.replyTo(), Maintenance.Done::new, DiskOutcomes::toFailure));
         return Behaviors.same();
     }
 
     private Behavior<LocalStore.Command> onClear(Snapshots.Clear clear) {
         Io.Outcome<Maintenance.Result> reply =
-                DiskOutcomes.replyingTo(clear.replyTo(), result -> result, Maintenance.Failed::new);
+                DiskOutcomes.replyingTo(clear.replyTo(), result -> result, DiskOutcomes::toFailure);
         io.run(Io.TaskQueue.FLUSH, () -> deleteSnapshot(clear.name()), reply);
         return Behaviors.same();
     }
@@ -92,7 +92,7 @@ final class SnapshotHandlers {
         io.run(
                 Io.TaskQueue.READ,
                 () -> files.find(find.root()),
-                DiskOutcomes.replyingTo(find.replyTo(), snapshots -> snapshots, Maintenance.Failed::new));
+                DiskOutcomes.replyingTo(find.replyTo(), snapshots -> snapshots, DiskOutcomes::toFailure));
         return Behaviors.same();
     }
 

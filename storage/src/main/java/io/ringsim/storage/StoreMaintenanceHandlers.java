@@ -6,7 +6,6 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.TableId;
-import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
@@ -67,6 +66,7 @@ final class StoreMaintenanceHandlers {
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
                 .onMessage(Maintenance.SetCompactionThroughput.class, this::onSetCompactionThroughput)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
+                .onMessage(Maintenance.Refetch.class, this::onRefetch)
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken);
     }
 
@@ -125,7 +125,7 @@ final class StoreMaintenanceHandlers {
     private Behavior<LocalStore.Command> onSetAside(Maintenance.SetAside command) {
         Io.Outcome<Long> reply = Io.Outcome.of(
                 bytes -> suspended.completeSetAside(command, new Maintenance.Done(bytes)),
-                reason -> suspended.completeSetAside(command, new Maintenance.Failed(DiskOutcomes.messageOf(reason))));
+                reason -> suspended.completeSetAside(command, DiskOutcomes.toFailure(reason)));
         engine.tables().setAside(command.ranges(), reply);
         return Behaviors.same();
     }
@@ -153,10 +153,38 @@ final class StoreMaintenanceHandlers {
         }
         var keyspace = validate.ranges().keyspace();
         Io.Outcome<SortedMap<TableId, List<MerkleTree>>> reply =
-                DiskOutcomes.replyingTo(validate.replyTo(), Maintenance.Validated::new, Maintenance.Failed::new);
-        Consumer<Long> buildTrees = flushed -> io.run(Io.TaskQueue.READ, () -> buildTrees(validate.ranges()), reply);
+                DiskOutcomes.replyingTo(validate.replyTo(), Maintenance.Validated::new, DiskOutcomes::toFailure);
+        Consumer<Long> buildTrees = flushed -> io.run(Io.TaskQueue.READ, () -> buildTrees(validate), reply);
         engine.tables().flush(List.of(keyspace), FlushReason.VALIDATION, Io.Outcome.of(buildTrees, reply::failed));
         return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onRefetch(Maintenance.Refetch refetch) {
+        Io.Outcome<Long> reply =
+                DiskOutcomes.replyingTo(refetch.replyTo(), any -> corruptTables(), DiskOutcomes::toFailure);
+        var table = refetch.table().flatMap(corrupt -> engine.tables().find(corrupt.id()));
+        if (table.isEmpty()) {
+            reply.succeeded(0L);
+        } else if (refetch.phase() == Maintenance.Refetch.Phase.BEGIN) {
+            table.get().beginRefetch(reply);
+        } else {
+            table.get().endRefetch(refetch.table().orElseThrow().refetchId(), reply);
+        }
+        return Behaviors.same();
+    }
+
+    private Maintenance.CorruptTables corruptTables() {
+        var corrupt = new ArrayList<Maintenance.CorruptTable>();
+        for (var table : engine.tables().all()) {
+            var id = table.table().id();
+            var availability = table.availability();
+            if (availability.unreadableCause().isPresent()
+                    && !availability.isDropped()
+                    && !LocalStore.isSystemTable(id)) {
+                corrupt.add(new Maintenance.CorruptTable(id, availability.refetchId()));
+            }
+        }
+        return new Maintenance.CorruptTables(corrupt);
     }
 
     /** Replies with the median of the sampled tokens in the range, or with its midpoint if there are too few samples. */
@@ -180,9 +208,14 @@ final class StoreMaintenanceHandlers {
     }
 
     /** Builds one Merkle tree per table and range. A withheld table gets an empty list, and a dropped table no entry. */
-    private SortedMap<TableId, List<MerkleTree>> buildTrees(KeyspaceRanges requested) throws IOException {
+    private SortedMap<TableId, List<MerkleTree>> buildTrees(Maintenance.Validate validate) throws IOException {
+        var requested = validate.ranges();
         var trees = new TreeMap<TableId, List<MerkleTree>>();
         for (var table : engine.tables().inKeyspace(requested.keyspace())) {
+            if (!validate.tables().isEmpty()
+                    && !validate.tables().contains(table.table().id())) {
+                continue;
+            }
             if (withheld.contains(table.table().id())) {
                 trees.put(table.table().id(), List.of());
                 continue;
@@ -204,6 +237,6 @@ final class StoreMaintenanceHandlers {
     }
 
     private static Io.Outcome<Long> replyingWithResult(ActorRef<? super Maintenance.Result> replyTo) {
-        return DiskOutcomes.replyingTo(replyTo, Maintenance.Done::new, Maintenance.Failed::new);
+        return DiskOutcomes.replyingTo(replyTo, Maintenance.Done::new, DiskOutcomes::toFailure);
     }
 }

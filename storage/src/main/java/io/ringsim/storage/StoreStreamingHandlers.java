@@ -160,7 +160,7 @@ final class StoreStreamingHandlers implements Closeable {
 
     private Behavior<LocalStore.Command> onSelectionFailed(SelectionFailed failure) {
         if (pendingSelections.remove(failure.select().selection())) {
-            failure.select().replyTo().tell(StreamStore.IoFailed.ofRead(failure.reason()));
+            failure.select().replyTo().tell(StreamStore.IoFailed.of(failure.reason()));
         }
         return Behaviors.same();
     }
@@ -184,9 +184,9 @@ final class StoreStreamingHandlers implements Closeable {
                     () -> source.read(read.offset(), Math.toIntExact(read.length())),
                     Io.Outcome.of(
                             bytes -> read.replyTo().tell(new StreamStore.ChunkRead(/* corrupt= */ false, bytes)),
-                            failure -> read.replyTo().tell(StreamStore.IoFailed.ofRead(failure))));
+                            failure -> read.replyTo().tell(StreamStore.IoFailed.of(failure))));
         } catch (IOException failure) {
-            read.replyTo().tell(StreamStore.IoFailed.ofRead(failure));
+            read.replyTo().tell(StreamStore.IoFailed.of(failure));
         }
         return Behaviors.same();
     }
@@ -225,10 +225,9 @@ final class StoreStreamingHandlers implements Closeable {
         io.run(
                 Io.TaskQueue.READ,
                 () -> incoming.rewind(rewind.id(), rewind.sequence()),
-                DiskOutcomes.replyingTo(
-                        rewind.replyTo(),
-                        offset -> new StreamStore.Rewound(rewind.sequence(), offset),
-                        StreamStore.IoFailed::new));
+                Io.Outcome.of(
+                        offset -> rewind.replyTo().tell(new StreamStore.Rewound(rewind.sequence(), offset)),
+                        failure -> rewind.replyTo().tell(StreamStore.IoFailed.of(failure))));
         return Behaviors.same();
     }
 
@@ -238,7 +237,7 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
-        incoming.begin(begin.id());
+        incoming.begin(begin.id(), begin.isRepair());
         purgeCountsAtBegin.put(begin.id(), purgeCount(begin.id()));
         return Behaviors.same();
     }
@@ -247,7 +246,8 @@ final class StoreStreamingHandlers implements Closeable {
         io.run(
                 Io.TaskQueue.READ,
                 () -> write(write),
-                DiskOutcomes.replyingTo(write.replyTo(), outcome -> outcome, StreamStore.IoFailed::new));
+                Io.Outcome.of(
+                        write.replyTo()::tell, failure -> write.replyTo().tell(StreamStore.IoFailed.of(failure))));
         return Behaviors.same();
     }
 
@@ -275,7 +275,7 @@ final class StoreStreamingHandlers implements Closeable {
         io.run(
                 Io.TaskQueue.READ, // This queue runs tasks concurrently, so the fsyncs of several files overlap.
                 () -> seal(seal),
-                DiskOutcomes.replyingTo(seal.replyTo(), outcome -> outcome, StreamStore.IoFailed::new));
+                Io.Outcome.of(seal.replyTo()::tell, failure -> seal.replyTo().tell(StreamStore.IoFailed.of(failure))));
         return Behaviors.same();
     }
 

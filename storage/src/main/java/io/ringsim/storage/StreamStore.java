@@ -10,7 +10,10 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.disk.CorruptFileException;
+import io.ringsim.storage.disk.NoSpaceLeftException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,16 +41,22 @@ public interface StreamStore {
      * @param selection a unique name, chosen by the sender, that identifies the selection in reads and releases
      * @param snapshot the snapshot to select from, instead of the live tables
      * @param repairPeer the other replica, if the files are for a repair
+     * @param tables the {@linkplain TableId#withoutIncarnation names} of the only live tables to select; empty for all
      */
     record Select(
             String selection,
             List<KeyspaceRanges> requests,
             Optional<Snapshots.Stored> snapshot,
             Optional<NodeId> repairPeer,
+            List<TableId> tables,
             ActorRef<? super SelectOutcome> replyTo)
             implements Command {
         public Select {
             requests = List.copyOf(requests);
+        }
+
+        public boolean includes(TableId table) {
+            return tables.isEmpty() || tables.contains(table.withoutIncarnation());
         }
 
         /**
@@ -123,18 +132,27 @@ public interface StreamStore {
             this(FailureCause.OTHER, reason);
         }
 
-        /** Returns the failure to read a file of this node. */
-        public static IoFailed ofRead(IOException failure) {
-            boolean isCorrupt =
-                    failure instanceof CorruptFileException || failure.getCause() instanceof CorruptFileException;
-            var cause = isCorrupt ? FailureCause.CORRUPT_FILE : FailureCause.OTHER;
-            return new IoFailed(cause, DiskOutcomes.messageOf(failure));
+        /** Returns the failure to read or write a file of this node. */
+        public static IoFailed of(IOException failure) {
+            return new IoFailed(causeOf(failure), DiskOutcomes.messageOf(failure));
         }
 
-        /** Returns the failure to store a received file. */
+        private static FailureCause causeOf(Throwable failure) {
+            if (failure instanceof CorruptFileException) {
+                return FailureCause.CORRUPT_FILE;
+            } else if (failure instanceof NoSpaceLeftException) {
+                return FailureCause.NO_SPACE;
+            } else if (failure instanceof FileSystemException && !(failure instanceof NoSuchFileException)) {
+                return FailureCause.DISK_ERROR;
+            }
+            return failure.getCause() == null ? FailureCause.OTHER : causeOf(failure.getCause());
+        }
+
+        /** Returns the failure to make received files live, which verifies them. */
         static IoFailed ofCommit(IOException failure) {
-            var cause = failure instanceof CorruptFileException ? FailureCause.CORRUPT_TRANSFER : FailureCause.OTHER;
-            return new IoFailed(cause, DiskOutcomes.messageOf(failure));
+            return failure instanceof CorruptFileException
+                    ? new IoFailed(FailureCause.CORRUPT_TRANSFER, DiskOutcomes.messageOf(failure))
+                    : of(failure);
         }
     }
 
@@ -150,8 +168,8 @@ public interface StreamStore {
     /** The reply to {@link Open}. The content is readable until the selection is released. */
     record Opened(OutgoingContent content) implements OpenOutcome {}
 
-    /** Prepares the store to receive the files of one table in one stream session, with their announced bytes. */
-    record Begin(ReceiveId id, long bytes) implements Incoming {}
+    /** Prepares the store to receive the files of one table in one stream session, with their announced bytes. During a refetch, a table accepts only the files of a repair. */
+    record Begin(ReceiveId id, long bytes, boolean isRepair) implements Incoming {}
 
     /**
      * Appends a chunk to an incoming file.

@@ -158,7 +158,8 @@ public final class SuspendedRanges {
             return overlaps(read.keyspace(), List.of(read.query().range())) && deferOrReject(read, read.replyTo());
         }
         if (command instanceof Maintenance.Validate validate) {
-            return overlaps(validate.ranges()) && reject(validate.replyTo(), new Maintenance.Failed(REASON));
+            return overlaps(validate.ranges())
+                    && reject(validate.replyTo(), new Maintenance.Failed(FailureCause.RANGE_SUSPENDED, REASON));
         }
         if (command instanceof StreamStore.Select select) {
             return select.requests().stream().anyMatch(this::overlaps) && reject(select.replyTo(), streamFailure());

@@ -1,7 +1,6 @@
 package io.ringsim.storage;
 
 import io.ringsim.data.PartitionQuery;
-import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
 import io.ringsim.spi.LocalStore;
 import java.util.List;
@@ -25,9 +24,7 @@ public record WithheldTables(Supplier<List<TableId>> tables) {
 
     /** Returns whether a query reads a withheld table, or the Paxos state of one. */
     boolean areReadBy(PartitionQuery query) {
-        return query.table().equals(LocalStore.PAXOS.id())
-                ? tables.get().stream().anyMatch(table -> query.slices().contains(Slice.of(LocalStore.paxosRow(table))))
-                : contains(query.table());
+        return tables.get().stream().anyMatch(table -> LocalStore.readsStateOf(query, table));
     }
 
     String reason() {

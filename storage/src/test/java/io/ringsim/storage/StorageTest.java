@@ -194,6 +194,7 @@ class StorageTest {
                         ranges,
                         Optional.empty(),
                         hasPaxosState ? Optional.empty() : Optional.of(new NodeId("n2")),
+                        List.of(),
                         to));
 
         assertThat(((StreamStore.Selected) selected).files()).hasSize(hasPaxosState ? 1 : 0);
@@ -211,7 +212,8 @@ class StorageTest {
                 .isInstanceOf(LocalStore.Refused.class);
         assertThat(world.ask(
                         store,
-                        replyTo -> new StreamStore.Select("s", ranges, Optional.empty(), Optional.empty(), replyTo)))
+                        replyTo -> new StreamStore.Select(
+                                "s", ranges, Optional.empty(), Optional.empty(), List.of(), replyTo)))
                 .isEqualTo(new StreamStore.IoFailed(
                         FailureCause.NOT_A_REPLICA,
                         "the node has not joined the ring yet, and does not have its data"));
@@ -349,7 +351,7 @@ class StorageTest {
     void aStoreThatIsStoppedReceivesNothingMore() throws IOException {
         var store = world.rows(disk, PERIODIC);
         var id = new ReceiveId("plan", new NodeId("n2"), 0, TABLE);
-        store.tell(new StreamStore.Begin(id, 0));
+        store.tell(new StreamStore.Begin(id, 0, false));
         var receiving = (StreamStore.Receiving) world.ask(store, replyTo -> new StreamStore.Receive(id, replyTo));
         var file = receiving.content().file(0, 0);
 

@@ -81,7 +81,9 @@ class StreamStoreContractTest {
     private List<StreamableFile> select(ActorRef<LocalStore.Command> store, TokenRange range) {
         var requests = List.of(new KeyspaceRanges("shop", List.of(range)));
         var selected = world.ask(
-                store, replyTo -> new StreamStore.Select("s", requests, Optional.empty(), Optional.empty(), replyTo));
+                store,
+                replyTo ->
+                        new StreamStore.Select("s", requests, Optional.empty(), Optional.empty(), List.of(), replyTo));
         return ((StreamStore.Selected) selected).files();
     }
 
@@ -154,7 +156,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var files = select(source, HALF);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
         for (int i = 0; i < files.size(); i++) {
             int sequence = i;
             var file = files.get(i);
@@ -188,7 +190,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var file = select(source, ALL).get(0);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
         copy(source, file, receiver, 0);
 
         receiver.tell(new StreamStore.Discard(RECEIVING, 0));
@@ -207,7 +209,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var files = select(source, ALL);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
         copy(source, files.get(0), receiver, 0);
         copy(source, files.get(1), receiver, 1);
         world.ask(
@@ -233,7 +235,7 @@ class StreamStoreContractTest {
         var disk = SimulatedDisk.empty();
         var receiver = kind == Kind.SIZES ? sized(sizes) : rows(disk);
         receiver.tell(new LocalStore.SaveRecord(record));
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
         copy(source, files.get(0), receiver, 0);
         world.ask(
                 receiver,
@@ -241,7 +243,7 @@ class StreamStoreContractTest {
                         RECEIVING, 0, files.get(0).sections(), files.get(0).data(), replyTo));
         world.ask(receiver, replyTo -> new StreamStore.Commit(RECEIVING, replyTo));
         long committed = load(receiver);
-        receiver.tell(new StreamStore.Begin(new ReceiveId("other", PEER, 0, TABLE), 0));
+        receiver.tell(new StreamStore.Begin(new ReceiveId("other", PEER, 0, TABLE), 0, false));
         world.ask(
                 receiver,
                 replyTo -> new StreamStore.Write(
@@ -294,7 +296,8 @@ class StreamStoreContractTest {
         assertThat(results).hasSize(2).hasOnlyElementsOfType(Maintenance.Done.class);
         assertThat(world.ask(
                         store,
-                        to -> new StreamStore.Select("s", List.of(half), Optional.empty(), Optional.empty(), to)))
+                        to -> new StreamStore.Select(
+                                "s", List.of(half), Optional.empty(), Optional.empty(), List.of(), to)))
                 .isInstanceOf(StreamStore.IoFailed.class);
         assertThat(world.ask(store, to -> new Maintenance.Validate(half, to))).isInstanceOf(Maintenance.Failed.class);
         assertThat(select(store, new TokenRange(new LongToken(0), ALL.right()))).isNotEmpty();
@@ -308,7 +311,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var file = select(source, HALF).get(0);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
         copy(source, file, receiver, 0);
         world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file.sections(), file.data(), replyTo));
 

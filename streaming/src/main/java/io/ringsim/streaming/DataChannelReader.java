@@ -53,8 +53,10 @@ final class DataChannelReader {
         try {
             return currentFile == null ? readHeader() : Optional.of(readPart(currentFile, maxBytes));
         } catch (IOException e) {
-            onFailure.accept(new ContentFailed("cannot receive content from " + peer + describePosition() + ": "
-                    + DataChannelContent.describe(e)));
+            onFailure.accept(new ContentFailed(
+                    FailureCause.CONNECTION,
+                    "cannot receive content from " + peer + describePosition() + ": "
+                            + DataChannelContent.describe(e)));
         } catch (MalformedException e) {
             onFailure.accept(new ContentFailed(
                     FailureCause.CORRUPT_TRANSFER, peer + " sent a malformed file header: " + e.getMessage()));

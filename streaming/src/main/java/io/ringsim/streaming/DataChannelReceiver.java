@@ -98,7 +98,7 @@ final class DataChannelReceiver {
 
     private Element onTable(Element element, Object outcome) {
         if (outcome instanceof IoFailed failure) {
-            throw new SessionStreams.Failure(cannotWrite(failure.reason()));
+            throw new SessionStreams.Failure(ContentFailed.cannot("write", failure));
         }
         handlesByTable.put(element.file().table(), ((Receiving) outcome).content());
         return element;
@@ -116,7 +116,7 @@ final class DataChannelReceiver {
             }
             return element;
         } catch (IOException failure) {
-            throw new SessionStreams.Failure(cannotWrite(String.valueOf(failure.getMessage())), failure);
+            throw new SessionStreams.Failure(ContentFailed.cannot("write", IoFailed.of(failure)), failure);
         }
     }
 
@@ -141,9 +141,5 @@ final class DataChannelReceiver {
         }
         table.discard(file.sequence());
         return 0;
-    }
-
-    private static ContentFailed cannotWrite(String reason) {
-        return new ContentFailed("cannot write: " + reason);
     }
 }

@@ -9,6 +9,7 @@ import akka.stream.ActorAttributes;
 import akka.stream.BoundedSourceQueue;
 import akka.stream.javadsl.Source;
 import io.ringsim.spi.RangeStreamer.Direction;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.OutgoingContent;
 import io.ringsim.storage.StreamStore.IoFailed;
 import io.ringsim.storage.StreamStore.Open;
@@ -94,7 +95,8 @@ final class DataChannelSender {
             channel = connector.connect(new DataChannels.Address(listening.host(), listening.port()), listening.key());
             return listening;
         } catch (IOException failure) {
-            throw new SessionStreams.Failure(new ContentFailed(DataChannelContent.describe(failure)));
+            throw new SessionStreams.Failure(
+                    new ContentFailed(FailureCause.CONNECTION, DataChannelContent.describe(failure)));
         }
     }
 
@@ -113,8 +115,11 @@ final class DataChannelSender {
         } catch (IOException failure) {
             var reason = "cannot send " + outgoing.file().sstable() + " of " + outgoing.table() + " at offset "
                     + piece.offset() + ": " + DataChannelContent.describe(failure);
+            // One call reads the file and writes to the channel, so only corruption is known to be local.
+            boolean isCorrupt = IoFailed.of(failure).cause() == FailureCause.CORRUPT_FILE;
             throw new SessionStreams.Failure(
-                    new ContentFailed(IoFailed.ofRead(failure).cause(), reason));
+                    new ContentFailed(isCorrupt ? FailureCause.CORRUPT_FILE : FailureCause.CONNECTION, reason),
+                    failure);
         }
         if (progress.tryClaimReport(piece.end(), outgoing.file().bytes(), /* isPaced= */ false)) {
             streams.tell(piece.progress());

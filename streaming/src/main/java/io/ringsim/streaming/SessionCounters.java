@@ -48,14 +48,15 @@ record SessionCounters(
     }
 
     SessionResult toCompletedResult(NodeId peer, List<Transfer> completedTransfers) {
-        return toResult(peer, FailureCause.NONE, "", completedTransfers);
+        return toResult(peer, FailureCause.NONE, "", completedTransfers, List.of());
     }
 
-    SessionResult toFailedResult(NodeId peer, FailureCause cause, String reason) {
-        return toResult(peer, cause, reason, List.of());
+    SessionResult toFailedResult(NodeId peer, FailureCause cause, String reason, List<NodeId> atFault) {
+        return toResult(peer, cause, reason, List.of(), atFault);
     }
 
-    private SessionResult toResult(NodeId peer, FailureCause cause, String failure, List<Transfer> completedTransfers) {
+    private SessionResult toResult(
+            NodeId peer, FailureCause cause, String failure, List<Transfer> completedTransfers, List<NodeId> atFault) {
         return new SessionResult(
                 peer,
                 cause == FailureCause.NONE,
@@ -66,6 +67,8 @@ record SessionCounters(
                 bytesSent,
                 bytesReceived,
                 retriesRequested + retriesServed,
-                completedTransfers);
+                retriesRequested,
+                completedTransfers,
+                atFault);
     }
 }

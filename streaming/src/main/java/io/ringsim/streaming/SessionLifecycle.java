@@ -9,6 +9,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
@@ -89,15 +90,21 @@ final class SessionLifecycle {
                         violation -> fail(setup.peer() + " " + violation.description(), counters))
                 .onMessage(
                         Cancel.class, cancel -> fail(FailureCause.CANCELLED, "cancelled: " + cancel.reason(), counters))
-                .onSignal(PostStop.class, stop -> fail(setup.wire().self() + " is shutting down", counters));
+                .onSignal(
+                        PostStop.class,
+                        stop -> fail(FailureCause.SHUTDOWN, setup.wire().self() + " is shutting down", counters));
     }
 
     private Behavior<Command> onPeerFailed(SessionFailed failure, SessionCounters counters) {
-        return failLocally(failure.cause(), setup.peer() + " reported: " + failure.reason(), counters);
+        return failLocally(setup.peer(), failure.cause(), setup.peer() + " reported: " + failure.reason(), counters);
     }
 
     private Behavior<Command> onConnectionLost(ConnectionLost lost, SessionCounters counters) {
-        return failLocally(FailureCause.OTHER, "connection with " + setup.peer() + " lost: " + lost.reason(), counters);
+        return failLocally(
+                setup.peer(),
+                FailureCause.CONNECTION,
+                "connection with " + setup.peer() + " lost: " + lost.reason(),
+                counters);
     }
 
     /** Starts a state in which the peer does not know the session yet. */
@@ -128,7 +135,7 @@ final class SessionLifecycle {
         var stallReason = timeouts.stallReason();
         return stallReason.isEmpty()
                 ? Behaviors.same()
-                : failLocally(FailureCause.OTHER, activity + ": " + stallReason, counters);
+                : failLocally(setup.wire().self(), FailureCause.DISK_ERROR, activity + ": " + stallReason, counters);
     }
 
     /** Starts a state of the handshake, in which nothing has been transferred yet. */
@@ -143,7 +150,8 @@ final class SessionLifecycle {
         var timeoutReason = timeouts.timeoutReason(content.usesDataChannel());
         if (!timeoutReason.isEmpty()) {
             Probe.SESSION_TIMED_OUT.reach();
-            return fail(setup.peer() + ": " + timeoutReason, counters);
+            var cause = timeouts.isPeerSilent() ? FailureCause.CONNECTION : FailureCause.STALLED;
+            return fail(cause, setup.peer() + ": " + timeoutReason, counters);
         }
         setup.wire().send(new KeepAlive(setup.id()));
         return Behaviors.same();
@@ -198,15 +206,23 @@ final class SessionLifecycle {
 
     /** Fails the session, and notifies the peer. */
     Behavior<Command> fail(FailureCause cause, String reason, SessionCounters counters) {
-        reachFailureProbe();
         setup.wire().send(new SessionFailed(setup.id(), cause, reason));
-        return end(counters.toFailedResult(setup.peer(), cause, reason));
+        return failLocally(setup.wire().self(), cause, reason, counters);
     }
 
-    /** Fails the session without notifying the peer, which is unreachable or does not have the session. */
-    private Behavior<Command> failLocally(FailureCause cause, String reason, SessionCounters counters) {
+    /**
+     * Fails the session without notifying the peer, which is unreachable or does not have the session.
+     *
+     * @param origin the end that has detected the cause
+     */
+    private Behavior<Command> failLocally(NodeId origin, FailureCause cause, String reason, SessionCounters counters) {
         reachFailureProbe();
-        return end(counters.toFailedResult(setup.peer(), cause, reason));
+        var atFault = switch (cause) {
+            case CONNECTION, STALLED, CORRUPT_TRANSFER, NOT_A_REPLICA ->
+                List.of(setup.peer(), setup.wire().self());
+            default -> List.of(origin);
+        };
+        return end(counters.toFailedResult(setup.peer(), cause, reason, atFault));
     }
 
     private void reachFailureProbe() {

@@ -15,6 +15,7 @@ import akka.stream.javadsl.RunnableGraph;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.StreamSession.ContentFailed;
@@ -30,6 +31,7 @@ import scala.concurrent.duration.FiniteDuration;
  * may call {@link #run} and {@link #close}; the other methods are thread-safe.
  */
 final class SessionStreams {
+    private static final long PEER_REPORT_WAIT_NANOS = 500_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(SessionStreams.class);
 
     /** Ends a stream because of a fault, and carries the report for the session. */
@@ -131,7 +133,16 @@ final class SessionStreams {
      * those expected failures must not be reported.
      */
     void tell(StreamSession.Local message) {
-        if (!isClosing()) {
+        if (isClosing()) {
+            return;
+        }
+        if (message instanceof ContentFailed failure && failure.cause() == FailureCause.CONNECTION) {
+            // A peer that fails closes its data channel. Its SessionFailed has the real cause, but may arrive later.
+            requireNonNull(materializer)
+                    .scheduleOnce(
+                            FiniteDuration.fromNanos(PEER_REPORT_WAIT_NANOS),
+                            () -> context.getSelf().tell(message));
+        } else {
             context.getSelf().tell(message);
         }
     }

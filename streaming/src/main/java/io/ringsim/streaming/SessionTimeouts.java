@@ -6,6 +6,9 @@ import java.time.Duration;
 
 /** Tracks when a session last received a message and last made progress, and detects timeouts. */
 final class SessionTimeouts {
+    /** Keeps a short socket timeout from failing a session whose next chunk waits for the throttle. */
+    private static final Duration IDLE_TIME_MIN = Duration.ofMinutes(10);
+
     private final Clock clock;
     private final StreamingSettings settings;
     private long lastMessageNanos;
@@ -42,15 +45,21 @@ final class SessionTimeouts {
      */
     String timeoutReason(boolean usesDataChannel) {
         var timeouts = settings.timeouts();
-        if (hasElapsed(lastMessageNanos, timeouts.streamingSocketTimeout())) {
+        if (isPeerSilent()) {
             return "no message received for " + Amounts.duration(timeouts.streamingSocketTimeout())
                     + " (streaming_socket_timeout_in_ms)";
         }
-        if (usesDataChannel && hasElapsed(lastProgressNanos, timeouts.streamingSocketTimeout())) {
+        boolean isIdle = settings.failsIdleSessions() && hasElapsed(lastProgressNanos, IDLE_TIME_MIN);
+        if ((usesDataChannel || isIdle) && hasElapsed(lastProgressNanos, timeouts.streamingSocketTimeout())) {
             return "no content transferred for " + Amounts.duration(timeouts.streamingSocketTimeout())
                     + " (streaming_socket_timeout_in_ms)";
         }
         return stallReason();
+    }
+
+    /** Returns whether not even a keep-alive has arrived within the socket timeout. */
+    boolean isPeerSilent() {
+        return hasElapsed(lastMessageNanos, settings.timeouts().streamingSocketTimeout());
     }
 
     /** Returns the reason if the session has made no progress within the transfer task timeout, or an empty string. */

@@ -351,10 +351,6 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
             }
         }
 
-        public SessionFailed(SessionId session, String reason) {
-            this(session, FailureCause.OTHER, reason);
-        }
-
         @Override
         public long wireBytes() {
             return HEADER_BYTES + (long) reason.length();

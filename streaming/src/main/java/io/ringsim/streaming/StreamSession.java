@@ -31,7 +31,6 @@ import io.ringsim.streaming.StreamMessage.Retry;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
 import io.ringsim.streaming.StreamMessage.Summary;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -223,30 +222,17 @@ final class StreamSession implements Handshake.Session {
 
     private Behavior<Command> selectOffers(
             List<KeyspaceRanges> offers, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
-        select(offers, snapshot);
-        return selecting(tables);
+        select(offers, snapshot, tables);
+        return selecting();
     }
 
     /** Waits for the store to select the files that the initiator will send. */
-    private Behavior<Command> selecting(List<TableId> tables) {
+    private Behavior<Command> selecting() {
         return lifecycle
                 .unconnected()
-                .onMessage(FilesSelected.class, selected -> connect(releaseUnrequested(tables, selected.files())))
+                .onMessage(FilesSelected.class, selected -> connect(selected.files()))
                 .onAnyMessage(message -> lifecycle.onUnexpected(message, "selecting files", SessionCounters.ZERO))
                 .build();
-    }
-
-    /** Releases the files that belong to none of the tables, and returns the rest. An empty list stands for all tables. */
-    private List<StreamableFile> releaseUnrequested(List<TableId> tables, List<StreamableFile> files) {
-        var selectedFiles = new ArrayList<StreamableFile>();
-        for (var file : files) {
-            if (tables.isEmpty() || tables.contains(file.table().withoutIncarnation())) {
-                selectedFiles.add(file);
-            } else {
-                setup.store().tell(new StreamStore.Release(selectionId, file.table(), file.sstable()));
-            }
-        }
-        return selectedFiles;
     }
 
     private Behavior<Command> connect(List<StreamableFile> files) {
@@ -292,7 +278,7 @@ final class StreamSession implements Handshake.Session {
 
     private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int taskIndex) {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
-        setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
+        setup.store().tell(new StreamStore.Begin(id, summary.bytes(), isRepair()));
         var task = ReceiveTask.create(id, summary.files(), setup.store(), context.getSelf());
         return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }
@@ -320,6 +306,10 @@ final class StreamSession implements Handshake.Session {
         return hasPeerCompleted || !protocol().awaitsComplete(isInitiator)
                 ? lifecycle.complete(tasks.counters())
                 : waitComplete(tasks, /* hasPeerCompleted= */ false);
+    }
+
+    private boolean isRepair() {
+        return setup.operation().equals(RangeStreamer.REPAIR);
     }
 
     private StreamProtocol protocol() {
@@ -518,14 +508,13 @@ final class StreamSession implements Handshake.Session {
 
     @Override
     public void select(List<KeyspaceRanges> ranges) {
-        select(ranges, Optional.empty());
+        select(ranges, Optional.empty(), List.of());
     }
 
-    private void select(List<KeyspaceRanges> ranges, Optional<Snapshots.Stored> snapshot) {
+    private void select(List<KeyspaceRanges> ranges, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
         var replyTo = context.messageAdapter(StreamStore.SelectOutcome.class, StreamSession::fromSelectOutcome);
-        boolean isRepair = setup.operation().equals(RangeStreamer.REPAIR);
-        Optional<NodeId> repairPeer = isRepair ? Optional.of(setup.peer()) : Optional.empty();
-        setup.store().tell(new StreamStore.Select(selectionId, ranges, snapshot, repairPeer, replyTo));
+        Optional<NodeId> repairPeer = isRepair() ? Optional.of(setup.peer()) : Optional.empty();
+        setup.store().tell(new StreamStore.Select(selectionId, ranges, snapshot, repairPeer, tables, replyTo));
     }
 
     private static Command fromSelectOutcome(StreamStore.SelectOutcome outcome) {

@@ -15,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import io.ringsim.streaming.StreamMessage.Opening;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
@@ -225,7 +226,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             route(envelope);
         } else if (!(message instanceof SessionFailed)) {
             Probe.SESSION_UNKNOWN.reach();
-            var answer = new SessionFailed(message.session(), setup.self() + " has no such session");
+            var answer = new SessionFailed(
+                    message.session(), FailureCause.CONNECTION, setup.self() + " has no such session");
             wireTo(envelope.peer()).send(answer);
         }
         return this;

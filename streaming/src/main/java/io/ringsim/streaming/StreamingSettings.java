@@ -15,6 +15,8 @@ import org.immutables.value.Value;
  *     least 0
  * @param resumeRetries whether a retry resumes after the last valid byte instead of resending the whole file; not a
  *     Cassandra feature (default false)
+ * @param failsIdleSessions whether the socket timeout also ends a session that has received only keep-alive
+ *     messages for at least 10 minutes; not a Cassandra feature (default true)
  * @param throughput the outbound rate limits
  * @param streamingConnectionsPerHost the maximum number of sessions per peer in one plan; at least 1 (default 1)
  * @param timeouts the session timeouts
@@ -26,6 +28,7 @@ public record StreamingSettings(
         StreamProtocol protocol,
         int maxStreamingRetries,
         boolean resumeRetries,
+        boolean failsIdleSessions,
         Throughput throughput,
         int streamingConnectionsPerHost,
         Timeouts timeouts,
@@ -133,6 +136,7 @@ public record StreamingSettings(
      */
     public static StreamingSettings defaults() {
         return profile21()
+                .withFailsIdleSessions(true)
                 .withThroughput(MEBIBYTES_24, MEBIBYTES_24)
                 .withTimeouts(profile41().timeouts());
     }
@@ -146,6 +150,7 @@ public record StreamingSettings(
                 StreamProtocol.V2_1,
                 /* maxStreamingRetries= */ 3,
                 /* resumeRetries= */ false,
+                /* failsIdleSessions= */ false,
                 Throughput.of(MEGABITS_200, MEGABITS_200),
                 /* streamingConnectionsPerHost= */ 1,
                 new Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(12)),
@@ -162,6 +167,7 @@ public record StreamingSettings(
                 StreamProtocol.V0_6,
                 cassandra21.maxStreamingRetries(),
                 /* resumeRetries= */ false,
+                /* failsIdleSessions= */ false,
                 Throughput.of(0, 0),
                 /* streamingConnectionsPerHost= */ 1,
                 cassandra21.timeouts(),
@@ -177,6 +183,7 @@ public record StreamingSettings(
                 StreamProtocol.V4_1,
                 /* maxStreamingRetries= */ 0,
                 /* resumeRetries= */ false,
+                /* failsIdleSessions= */ false,
                 new Throughput(MEBIBYTES_24, MEBIBYTES_24, Optional.of(Throughput.of(MEBIBYTES_24, MEBIBYTES_24))),
                 /* streamingConnectionsPerHost= */ 1,
                 new Timeouts(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofHours(12)),

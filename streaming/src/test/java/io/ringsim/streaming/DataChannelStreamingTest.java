@@ -161,7 +161,7 @@ class DataChannelStreamingTest {
                                 mishap == FileFault.CHANGED
                                         ? "SSTable 1 on n1"
                                         : "data/shop/orders/rs-1-big-Data.db at ")
-                        .contains("from a snapshot, or move the table's directory out of each data directory");
+                        .contains("from a snapshot, or run ringsim admin repair");
             });
             nodes.hasNothing(target, 0, ROWS);
             nodes.awaitIdle(source);

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.data.Bytes;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import io.ringsim.storage.sized.StorageSettings;
 import io.ringsim.streaming.StreamMessage.Chunk;
@@ -365,15 +366,16 @@ class FailingSessionsTest {
                     node,
                     SessionWire.CHANNEL,
                     new Chunk(session, ORDERS, 0, 0, 10, false, false, Bytes.EMPTY));
-            ring.network.send(stranger, node, SessionWire.CHANNEL, new SessionFailed(session, "over"));
+            ring.network.send(
+                    stranger, node, SessionWire.CHANNEL, new SessionFailed(session, FailureCause.OTHER, "over"));
             ring.network.send(
                     stranger, node, SessionWire.CHANNEL, new StreamMessage.StreamInit(session, "Bootstrap", false));
             ring.settle();
 
             assertThat(received)
                     .containsExactly(
-                            new SessionFailed(session, "n1 has no such session"),
-                            new SessionFailed(session, "n1 has no such session"));
+                            new SessionFailed(session, FailureCause.CONNECTION, "n1 has no such session"),
+                            new SessionFailed(session, FailureCause.CONNECTION, "n1 has no such session"));
             assertThat(ring.sessions(node)).isZero();
         }
     }

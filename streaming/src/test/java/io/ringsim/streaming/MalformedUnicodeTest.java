@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import org.junit.jupiter.api.Test;
 
 /** The wire format can read an unpaired surrogate from corrupted bytes, but cannot write one. */
@@ -19,7 +20,7 @@ class MalformedUnicodeTest {
 
     @Test
     void aFailureReasonReplacesIt() {
-        assertThat(new StreamMessage.SessionFailed(new SessionId("p", NODE, 0), MALFORMED).reason())
+        assertThat(new StreamMessage.SessionFailed(new SessionId("p", NODE, 0), FailureCause.OTHER, MALFORMED).reason())
                 .isEqualTo("a?");
     }
 }

@@ -17,6 +17,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Chunk;
@@ -112,7 +113,7 @@ final class SessionFixture {
     /** Asserts that the session, whose only task is the commit of ITEMS, completes although the peer's end is gone. */
     void assertCommitsWithoutPeer(StreamingSettings settings) {
         sent.clear();
-        kit.run(new SessionFailed(ID, "n2 has no such session"));
+        kit.run(new SessionFailed(ID, FailureCause.CONNECTION, "n2 has no such session"));
         now += settings.timeouts().streamingSocketTimeout().toNanos();
         kit.run(StreamSession.Tick.INSTANCE);
         assertThat(outcomes()).isEmpty();
@@ -196,7 +197,7 @@ final class SessionFixture {
                 new Credit(ID, 1_000),
                 new Listening(ID, "n1.example", 7_000, Bytes.utf8("key")),
                 new Complete(ID),
-                new SessionFailed(ID, "enough"),
+                new SessionFailed(ID, FailureCause.OTHER, "enough"),
                 new KeepAlive(ID),
                 new FilesSelected(List.of(FILE)),
                 new StreamSession.ConnectionLost("reset"),

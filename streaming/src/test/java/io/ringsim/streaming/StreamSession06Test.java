@@ -9,6 +9,7 @@ import static io.ringsim.streaming.StreamRing.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.network.WireMessage;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.sized.StorageSettings;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
@@ -65,7 +66,8 @@ class StreamSession06Test {
         committing.assertCommitsWithoutPeer(StreamingSettings.profile06());
 
         var receiving = receivingOneFile();
-        receiving.kit.run(new StreamMessage.SessionFailed(SessionFixture.ID, "n1 has no such session"));
+        receiving.kit.run(
+                new StreamMessage.SessionFailed(SessionFixture.ID, FailureCause.CONNECTION, "n1 has no such session"));
         assertThat(receiving.outcomes())
                 .singleElement()
                 .matches(ended -> !ended.result().completed());

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Complete;
@@ -116,7 +117,7 @@ class StreamSession41Test {
             end.kit.run(new PrepareAck(ID));
         }
         if (state == State.OVER) {
-            end.kit.run(new SessionFailed(ID, "over"));
+            end.kit.run(new SessionFailed(ID, FailureCause.OTHER, "over"));
         }
         return end;
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Chunk;
@@ -118,7 +119,7 @@ class StreamSessionTest {
             end.finishSending();
             end.finishReceiving();
         } else if (state == State.OVER) {
-            end.kit.run(new SessionFailed(ID, "over"));
+            end.kit.run(new SessionFailed(ID, FailureCause.OTHER, "over"));
         }
     }
 
@@ -273,7 +274,8 @@ class StreamSessionTest {
 
         end.kit.signal(PostStop.instance());
 
-        assertThat(end.sent.get(end.sent.size() - 1)).isEqualTo(new SessionFailed(ID, "n2 is shutting down"));
+        assertThat(end.sent.get(end.sent.size() - 1))
+                .isEqualTo(new SessionFailed(ID, FailureCause.SHUTDOWN, "n2 is shutting down"));
         assertThat(end.store.getAllReceived()).anyMatch(StreamStore.ReleaseAll.class::isInstance);
     }
 }

@@ -27,7 +27,8 @@ import java.util.ArrayList;
  * <p>A restarted replica must not continue its old shard: after a power loss or a replacement, its copy can be older than
  * those of the other replicas, and would overwrite acknowledged increments. The same holds for a replica that has lost and
  * regained the range, so each completed topology change starts a new shard too. So does each incarnation of the table:
- * the shards of an earlier one return when its snapshot is loaded, and must add to the new ones.
+ * the shards of an earlier one return when its snapshot is loaded, and must add to the new ones. So does a
+ * refetch of the table, which replaces the shard with that of another replica.
  */
 final class CounterTask {
 
@@ -93,14 +94,14 @@ final class CounterTask {
 
     private Behavior<Event> onRead(LocalStore.ReadOutcome outcome) {
         if (outcome instanceof LocalStore.Rows rows) {
-            return writing(incrementPartition(rows.partition()));
+            return writing(incrementPartition(rows.partition(), shardId(rows)));
         }
         setup.result().onRejected(((LocalStore.Refused) outcome).reason());
         return end();
     }
 
     /** Returns the mutation that adds the increments to this node's shards in the current partition. */
-    private Mutation incrementPartition(Partition current) {
+    private Mutation incrementPartition(Partition current, Bytes shardId) {
         var order = setup.table().comparator();
         var rows = new ArrayList<Row>();
         for (var row : setup.changes().rows()) {
@@ -108,13 +109,13 @@ final class CounterTask {
             long deletedAt = Math.max(
                     before.deletion().markedForDeleteAt(),
                     current.coveringDeletion(row.clustering(), order).markedForDeleteAt());
-            rows.add(incrementRow(row, before, deletedAt));
+            rows.add(incrementRow(row, before, deletedAt, shardId));
         }
         var partition = Partition.of(setup.increments().key(), rows);
         var staticIncrements = setup.changes().staticRow();
         if (!staticIncrements.isEmpty()) {
             long deletedAt = current.deletion().markedForDeleteAt();
-            partition = partition.withStatic(incrementRow(staticIncrements, current.staticRow(), deletedAt));
+            partition = partition.withStatic(incrementRow(staticIncrements, current.staticRow(), deletedAt, shardId));
         }
         return Mutation.of(setup.table().id(), partition);
     }
@@ -124,9 +125,8 @@ final class CounterTask {
      *
      * @param deletedAt the timestamp of the newest tombstone that covers the row
      */
-    private Row incrementRow(Row increments, Row before, long deletedAt) {
+    private Row incrementRow(Row increments, Row before, long deletedAt, Bytes shardId) {
         long nowMicros = Clock.of(context.getSystem()).timestampMicros();
-        var shardId = shardId();
         var cells = new ArrayList<Cell>();
         for (var increment : increments.cells()) {
             long newestTimestamp = Math.max(deletedAt, nowMicros - 1);
@@ -150,12 +150,13 @@ final class CounterTask {
         return Row.ofUnsorted(increments.clustering(), increments.liveness(), increments.deletion(), cells);
     }
 
-    /** Returns the id of this node's shard for the current generation, ring version and table incarnation. */
-    private Bytes shardId() {
+    /** Returns the id of this node's shard for the current generation, ring version, table incarnation and refetch. */
+    private Bytes shardId(LocalStore.Rows current) {
         var table = setup.table().id();
         var incarnationSuffix = table.uniqueName().substring(table.table().length());
         var versionSuffix = setup.ringVersion() == 0 ? "" : "." + setup.ringVersion();
-        return Bytes.utf8(setup.self().value() + "@" + setup.generation() + versionSuffix + incarnationSuffix);
+        var suffix = versionSuffix + incarnationSuffix + current.refetchSuffix();
+        return Bytes.utf8(setup.self().value() + "@" + setup.generation() + suffix);
     }
 
     /** Waits until the updated shards are applied locally, so that the next update reads them. */

@@ -26,6 +26,7 @@ import io.ringsim.paxos.PaxosState;
 import io.ringsim.paxos.Proposal;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
+import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * state is stored.
  *
  * <p>Each node writes its state to a column of its own name. Streaming can therefore add the states of former replicas
- * without overwriting it.
+ * without overwriting it. A refetch of the table starts a new column, because it may have lost the commits that the
+ * earlier state records as applied.
  */
 final class PaxosTask {
 
@@ -105,12 +107,13 @@ final class PaxosTask {
 
     private final ActorContext<Event> context;
     private final ActorRef<LocalStore.Command> store;
-    private final Bytes column;
+    private final NodeId self;
     private final StateCodec codec;
     private final PartitionId partitionId;
     private final Invocation invocation;
     private final ActorRef<? super Coordinator.PartitionTaskEnded> ended;
     private final int ttlSeconds;
+    private Bytes column = Bytes.EMPTY;
     private long stateTimestamp;
     private boolean hasTriedToCreateTable;
 
@@ -130,7 +133,7 @@ final class PaxosTask {
         this.ttlSeconds = (int) Math.max(gcGrace.toSeconds(), STATE_TTL_MIN.toSeconds());
         this.context = context;
         this.store = node.store();
-        this.column = Bytes.utf8(node.self().value());
+        this.self = node.self();
         // A node that lost its disk may get its former state back by streaming. Timestamps start at the generation, so
         // that the states written from now on win over that former state.
         this.stateTimestamp = (long) node.generation().getAsInt() << Integer.SIZE;
@@ -174,6 +177,7 @@ final class PaxosTask {
     /** Continues with the stored state. After a first rejection, creates the Paxos table, which may not exist yet. */
     private Behavior<Event> onStateRead(LocalStore.ReadOutcome outcome) {
         if (outcome instanceof LocalStore.Rows rows) {
+            column = Bytes.utf8(self.value() + rows.refetchSuffix());
             return decide(restoreState(rows.partition()));
         }
         return hasTriedToCreateTable ? reject(((LocalStore.Refused) outcome).reason()) : creatingTable();

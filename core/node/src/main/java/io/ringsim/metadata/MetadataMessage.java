@@ -8,6 +8,7 @@ import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
+import io.ringsim.schema.SchemaOutcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -135,6 +136,9 @@ public sealed interface MetadataMessage extends WireMessage {
      * @param isBusy whether the sender is still setting aside or restoring an old copy; if so, it reports again afterwards
      */
     record Reached(long epoch, boolean isBusy) implements MetadataMessage {}
+
+    /** Reports that the sender's store has just failed a task without which it cannot confirm the awaited epoch. */
+    record Blocked(SchemaOutcome.Obstacle obstacle, String reason) implements MetadataMessage {}
 
     /** Reports that a repair or rebuild has given the receiver all data that the sources had in the ranges. */
     record Filled(KeyspaceRanges ranges, List<NodeId> sources) implements MetadataMessage {}

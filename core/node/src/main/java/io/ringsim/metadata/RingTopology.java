@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param placements the nodes whose place has changed since, or is changing
  * @param departures the nodes that have left for good, oldest first
  * @param endings the members that have announced their shutdown, oldest first
+ * @param lostJoiners the nodes whose last join a voter has aborted
  */
 public record RingTopology(
         long epoch,
@@ -29,7 +30,8 @@ public record RingTopology(
         List<Endpoint> founders,
         List<NodePlacement> placements,
         List<Departure> departures,
-        List<Ending> endings) {
+        List<Ending> endings,
+        List<LostJoiner> lostJoiners) {
     /**
      * The place of one node.
      *
@@ -74,6 +76,20 @@ public record RingTopology(
      */
     public record Ending(NodeId node, int generation, boolean hasHandedOver) {}
 
+    /** A joining node that a voter has marked down for so long that it aborted the join. */
+    public record LostJoiner(NodeId node, NodeId voter) {}
+
+    /** Creates a topology without lost joiners. */
+    public RingTopology(
+            long epoch,
+            int version,
+            List<Endpoint> founders,
+            List<NodePlacement> placements,
+            List<Departure> departures,
+            List<Ending> endings) {
+        this(epoch, version, founders, placements, departures, endings, List.of());
+    }
+
     /** Creates a topology in which no member is ending. */
     public RingTopology(
             long epoch,
@@ -85,6 +101,7 @@ public record RingTopology(
     }
 
     public RingTopology {
+        lostJoiners = List.copyOf(lostJoiners);
         endings = List.copyOf(endings);
         founders = List.copyOf(founders);
         placements = List.copyOf(placements);
@@ -142,14 +159,14 @@ public record RingTopology(
             newEndings.removeIf(earlier -> earlier.node().equals(ending.node()));
             newEndings.add(ending);
         }
-        return new RingTopology(epoch, version, founders, placements, departures, newEndings);
+        return new RingTopology(epoch, version, founders, placements, departures, newEndings, lostJoiners);
     }
 
     /** Returns a copy in which the node is not ending. */
     public RingTopology withoutEnding(NodeId node) {
         var otherEndings =
                 endings.stream().filter(ending -> !ending.node().equals(node)).toList();
-        return new RingTopology(epoch, version, founders, placements, departures, otherEndings);
+        return new RingTopology(epoch, version, founders, placements, departures, otherEndings, lostJoiners);
     }
 
     /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
@@ -163,7 +180,10 @@ public record RingTopology(
                 founders,
                 newPlacements,
                 departures,
-                endings);
+                endings,
+                lostJoiners.stream()
+                        .filter(lost -> !lost.node().equals(placement.node()))
+                        .toList());
     }
 
     /** Returns whether a member replaces its lost disk in another rack. Changes that were planned with the old rack are then stale. */
@@ -197,6 +217,13 @@ public record RingTopology(
                 : with(asNormal(change, change.state().tokens()));
     }
 
+    /** Returns a copy without the node's join, which records the reason until the node joins again. */
+    public RingTopology withAborted(LostJoiner joiner) {
+        var allLost = Stream.concat(lostJoiners.stream(), Stream.of(joiner)).toList();
+        return new RingTopology(epoch, version, founders, placements, departures, endings, allLost)
+                .withAborted(joiner.node());
+    }
+
     private static NodePlacement asNormal(NodePlacement placement, List<Token> tokens) {
         return new NodePlacement(
                 placement.state().withStatus(/* laterVersion= */ 0, Status.NORMAL, tokens, List.of()),
@@ -210,7 +237,14 @@ public record RingTopology(
         var newDepartures = new ArrayList<>(departures);
         newDepartures.removeIf(earlier -> earlier.node().equals(node));
         newDepartures.add(departure);
-        return new RingTopology(epoch, version + 1, founders, placements, newDepartures, withoutEnding(node).endings)
+        return new RingTopology(
+                        epoch,
+                        version + 1,
+                        founders,
+                        placements,
+                        newDepartures,
+                        withoutEnding(node).endings,
+                        lostJoiners)
                 .withoutPlacements(placement -> placement.node().equals(node)
                         || placement.state().replaces().contains(node));
     }
@@ -222,15 +256,16 @@ public record RingTopology(
                 founders,
                 placements.stream().filter(isDropped.negate()).toList(),
                 departures,
-                endings);
+                endings,
+                lostJoiners);
     }
 
     RingTopology withNextVersion() {
-        return new RingTopology(epoch, version + 1, founders, placements, departures, endings);
+        return new RingTopology(epoch, version + 1, founders, placements, departures, endings, lostJoiners);
     }
 
     RingTopology withEpoch(long newEpoch) {
-        return new RingTopology(newEpoch, version, founders, placements, departures, endings);
+        return new RingTopology(newEpoch, version, founders, placements, departures, endings, lostJoiners);
     }
 
     /** Describes how this topology differs from an earlier one. */

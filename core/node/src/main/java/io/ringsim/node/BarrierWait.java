@@ -6,7 +6,9 @@ import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.schema.SchemaOutcome.Obstacle;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,6 +23,9 @@ final class BarrierWait {
     /** The number of resends without progress after which a barrier fails. */
     private static final int RESENDS_MAX = 30;
 
+    /** The number of resends after which a node that is still setting aside an old copy no longer counts as progress. */
+    private static final int BUSY_RESENDS_MAX = 270;
+
     enum Resend implements MetadataLog.Event {
         INSTANCE
     }
@@ -30,12 +35,16 @@ final class BarrierWait {
     /** The epoch that each node has confirmed. */
     private final SortedMap<NodeId, Long> confirmedEpochs = new TreeMap<>();
 
+    /** The latest obstacle of each node that has responded without a confirmation. */
+    private final SortedMap<NodeId, MetadataMessage.Blocked> obstacles = new TreeMap<>();
+
     private final TopologySource topology;
     /** The request that is waiting, or null if there is none. */
     private MetadataRequest.@Nullable PassBarrier request;
 
     private long awaitedEpoch;
     private int resendsSinceProgress;
+    private int resendCount;
 
     BarrierWait(MetadataLog.Setup setup, TopologySource topology) {
         this.topology = topology;
@@ -47,7 +56,9 @@ final class BarrierWait {
         request = next;
         awaitedEpoch = setup.local().knowledge().topologyEpoch();
         resendsSinceProgress = 0;
+        resendCount = 0;
         confirmedEpochs.clear();
+        obstacles.clear();
         resend();
     }
 
@@ -64,6 +75,7 @@ final class BarrierWait {
         setup.timers().startSingleTimer(Resend.INSTANCE, RESEND_INTERVAL);
         Probe.BARRIER_RESENT.reachIf(resendsSinceProgress > 0);
         resendsSinceProgress++;
+        resendCount++;
         endIfDecided();
     }
 
@@ -72,14 +84,36 @@ final class BarrierWait {
         if (!isAwaited) {
             return;
         }
-        // A busy node or a first confirmation is progress, and restarts the timeout.
-        if (reached.isBusy() || !confirmedEpochs.containsKey(node)) {
+        boolean isProgress = reached.isBusy() ? resendCount <= BUSY_RESENDS_MAX : !confirmedEpochs.containsKey(node);
+        if (isProgress) {
             resendsSinceProgress = 0;
         }
         if (!reached.isBusy()) {
             confirmedEpochs.put(node, reached.epoch());
+        } else if (!isProgress) {
+            obstacles.put(
+                    node,
+                    new MetadataMessage.Blocked(
+                            Obstacle.DISK_FAILED,
+                            "it is still setting aside old copies, so its disk is stuck or too slow"));
         }
         endIfDecided();
+    }
+
+    /** Notes an obstacle. A disk may recover before the timeout, but only a repair ends a quarantine. */
+    void onBlocked(NodeId node, MetadataMessage.Blocked blocked) {
+        var pending = request;
+        if (pending == null || isConfirmedBy(node)) {
+            return;
+        }
+        obstacles.put(node, blocked);
+        var alive = setup.local().knowledge().alive(self);
+        boolean isIndispensable = pending.barrier()
+                .waitingFor(other -> !other.equals(node), alive)
+                .contains(node);
+        if (blocked.obstacle() == Obstacle.CORRUPT_REPLICA && isIndispensable) {
+            end(pending, blockedBy(node, blocked));
+        }
     }
 
     /**
@@ -107,18 +141,31 @@ final class BarrierWait {
             end(pending, new SchemaOutcome.Changed(setup.local().schema(), new TreeSet<>()));
         } else if (!down.isEmpty()) {
             Probe.BARRIER_FAILED.reach();
-            end(
-                    pending,
-                    new SchemaOutcome.Refused("a node that must send or receive data is down: " + down
-                            + ". Start it, or remove it if it will not return"));
+            var reason = "a node that must send or receive data is down: " + down
+                    + ". Start it, or remove it if it will not return";
+            end(pending, new SchemaOutcome.Unconfirmed(Obstacle.NODE_DOWN, down, reason));
         } else if (resendsSinceProgress > RESENDS_MAX) {
-            end(
-                    pending,
-                    new SchemaOutcome.Refused(
-                            waiting + " did not confirm epoch " + awaitedEpoch + " of the cluster metadata within "
-                                    + Amounts.duration(RESEND_INTERVAL.multipliedBy(RESENDS_MAX))
-                                    + ". Start or reconnect them, and check their disks"));
+            end(pending, timeoutOf(List.copyOf(waiting)));
         }
+    }
+
+    private SchemaOutcome timeoutOf(List<NodeId> waiting) {
+        for (var node : waiting) {
+            var blocked = obstacles.get(node);
+            if (blocked != null) {
+                return blockedBy(node, blocked);
+            }
+        }
+        var reason = waiting + " did not confirm epoch " + awaitedEpoch + " of the cluster metadata within "
+                + Amounts.duration(RESEND_INTERVAL.multipliedBy(RESENDS_MAX))
+                + ". Start or reconnect them, and check their disks";
+        return new SchemaOutcome.Unconfirmed(Obstacle.UNREACHABLE, waiting, reason);
+    }
+
+    private SchemaOutcome blockedBy(NodeId node, MetadataMessage.Blocked blocked) {
+        Probe.BARRIER_BLOCKED.reach();
+        var reason = node + " cannot confirm epoch " + awaitedEpoch + " of the cluster metadata: " + blocked.reason();
+        return new SchemaOutcome.Unconfirmed(blocked.obstacle(), List.of(node), reason);
     }
 
     private void end(MetadataRequest.PassBarrier pending, SchemaOutcome outcome) {

@@ -3,6 +3,7 @@ package io.ringsim.node;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.RingTopology.Ending;
+import io.ringsim.metadata.RingTopology.LostJoiner;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -241,7 +242,7 @@ final class MembershipRecords {
         for (var joiner : entry.topology().placements()) {
             if (joiner.status().isBootstrapping() && downJoiners.getOrDefault(joiner.node(), false)) {
                 Probe.JOIN_ABORTED.reach();
-                next = next.with(next.topology().withAborted(joiner.node()));
+                next = next.with(next.topology().withAborted(new LostJoiner(joiner.node(), self)));
             }
         }
         return next;

@@ -22,6 +22,7 @@ import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
+import io.ringsim.operation.Operation;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
@@ -118,7 +119,7 @@ final class MetadataLog {
         /** Reports to the running operation that a node serves its old copy of some ranges. */
         void onOldCopyServed(MissingData stale);
 
-        void cancelOperation(String reason);
+        void cancelOperation(Operation.Failure why);
 
         void tellMembership(Membership.Command command);
     }
@@ -195,7 +196,7 @@ final class MetadataLog {
         this.servedEpoch = savedState.epoch();
         this.storeSchema = local.schema();
         this.fetcher = new MetadataFetcher(setup);
-        this.regainedRanges = new RegainedRanges(setup);
+        this.regainedRanges = new RegainedRanges(setup, this::reportBlocked);
         this.topology = TopologySource.of(setup, regainedRanges);
         this.pushes = new EntryPushes(setup);
         this.proposer = new MetadataProposer(setup, pushes, this::learn);
@@ -293,6 +294,8 @@ final class MetadataLog {
             onAwait(peer, await);
         } else if (message instanceof MetadataMessage.Reached reached) {
             onReached(peer, reached);
+        } else if (message instanceof MetadataMessage.Blocked blocked) {
+            barrier.onBlocked(peer, blocked);
         } else if (message instanceof MetadataMessage.Filled filled) {
             regainedRanges.onFilled(filled);
             maybeSave();
@@ -433,6 +436,7 @@ final class MetadataLog {
         if (result instanceof Maintenance.Failed failed) {
             Probe.METADATA_SAVE_FAILED.reach();
             acceptor.onSaveFailed(failed.reason());
+            reportBlocked(failed);
             onStoreFailed("save", failed.reason());
             return;
         }
@@ -466,6 +470,18 @@ final class MetadataLog {
         if (!regainedRanges.isPausing()) {
             state().committed().ifPresent(this::useLearnedEntry);
         }
+    }
+
+    /** Sends the reason why this node does not confirm to the peers whose barriers wait for it. */
+    private void reportBlocked(Maintenance.Failed failure) {
+        var obstacle = switch (failure.cause()) {
+            case CORRUPT_FILE -> SchemaOutcome.Obstacle.CORRUPT_REPLICA;
+            case NO_SPACE -> SchemaOutcome.Obstacle.DISK_FULL;
+            default -> SchemaOutcome.Obstacle.DISK_FAILED;
+        };
+        awaitedEpochs
+                .keySet()
+                .forEach(peer -> setup.send(peer, new MetadataMessage.Blocked(obstacle, failure.reason())));
     }
 
     /** Returns whether the store has failed, and the retry is still pending. */

@@ -195,7 +195,7 @@ final class MetadataProposer {
         if (task.hasProposed() && task.proposedEpoch() <= base.epoch()) {
             // The epoch is decided. Another change has won it, unless the history is too short to show the winner.
             if (base.epoch() - task.proposedEpoch() >= LogHistory.LINKS_MAX) {
-                endTask(() -> task.reportFailure(task.unknownOutcome(base, /* accepted= */ 0)));
+                endTask(() -> task.reportFailure(task.unknownOutcome(base, /* accepted= */ List.of())));
                 return;
             }
             Probe.PROPOSAL_SUPERSEDED.reach();
@@ -300,7 +300,7 @@ final class MetadataProposer {
                 self,
                 outcome);
         endTask(() -> task.reportFailure(
-                isTruthful ? outcome : task.unknownOutcome(newestEntry().orElseThrow(), /* accepted= */ 0)));
+                isTruthful ? outcome : task.unknownOutcome(newestEntry().orElseThrow(), /* accepted= */ List.of())));
     }
 
     /**
@@ -360,8 +360,7 @@ final class MetadataProposer {
         var answered =
                 phase == null ? List.<NodeId>of() : List.copyOf(phase.answers().keySet());
         var unavailable = task.unavailableOutcome(newestEntry().orElse(null), answered);
-        var outcome =
-                task.hasProposed() ? task.unknownOutcome(newestEntry().orElseThrow(), answered.size()) : unavailable;
+        var outcome = task.hasProposed() ? task.unknownOutcome(newestEntry().orElseThrow(), answered) : unavailable;
         Probe.PROPOSAL_TIMED_OUT.reachIf(task.hasProposed());
         Probe.MAJORITY_UNAVAILABLE.reachIf(!task.hasProposed());
         var queued = List.copyOf(queuedTasks);

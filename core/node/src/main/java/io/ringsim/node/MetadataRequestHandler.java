@@ -80,7 +80,9 @@ final class MetadataRequestHandler {
                 : new SchemaOutcome.TimedOut(
                         /* required= */ 1,
                         /* received= */ 0,
-                        self + " cannot save the cluster metadata; check its disk");
+                        self + " cannot save the cluster metadata; check its disk",
+                        List.of(),
+                        List.of(self));
     }
 
     /**

@@ -35,6 +35,7 @@ import io.ringsim.operation.service.Repairs;
 import io.ringsim.operation.step.ChangeProgress;
 import io.ringsim.operation.step.OperationContext;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -423,7 +424,15 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private ActorRef<Repairs.Command> spawnRepairs() {
         var self = getContext().messageAdapter(Repairs.Streamed.class, WrappedRepairEvent::new);
         var partitioner = settings.emptyView().ring().partitioner();
-        var setup = new Repairs.Setup(settings.node(), generation, partitioner, network, streamer, store, self);
+        var setup = new Repairs.Setup(
+                settings.node(),
+                generation,
+                settings.operations().rules(),
+                partitioner,
+                network,
+                streamer,
+                store,
+                self);
         return getContext().spawn(Repairs.create(setup), "repairs");
     }
 
@@ -649,8 +658,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         }
 
         @Override
-        public void cancelOperation(String reason) {
-            operations.tell(new Operation.Cancel(reason));
+        public void cancelOperation(Operation.Failure why) {
+            operations.tell(new Operation.Cancel(why));
         }
 
         @Override
@@ -721,7 +730,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 settings.location(),
                 localState.mode().role(),
                 localState.record().stage(),
-                operations.runningRequest());
+                operations.runningRequest(),
+                settings.operations().rules().has(Improvement.REFETCHES_CORRUPT_TABLES));
     }
 
     private Behavior<Command> tellOperation(Operation.Command command) {

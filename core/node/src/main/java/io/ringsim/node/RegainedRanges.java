@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +55,7 @@ final class RegainedRanges {
         }
     }
 
-    private record Ended(Task task, Maintenance.Result result) implements Event {}
+    private record Ended(Task task, boolean wasRetry, Maintenance.Result result) implements Event {}
 
     private record Retry(Task task) implements Event {}
 
@@ -67,17 +68,19 @@ final class RegainedRanges {
     private final LocalNodeState local;
     private final UnfilledRanges unfilled;
     private final RetainedCopies retainedCopies;
+    private final Consumer<Maintenance.Failed> onFailure;
 
     /** The number of tasks that the store has not completed, including the failed ones. */
     private int runningTasks;
 
-    /** The number of tasks that wait for their retry. */
+    /** The number of tasks that have failed, and have not succeeded since. */
     private int failedTasks;
 
     private boolean isBusy;
 
-    /** Creates the component, and starts the tasks that the node had not completed before its restart. */
-    RegainedRanges(MetadataLog.Setup setup) {
+    /** Creates the component, and starts the tasks that the node had not completed before its restart. Each failed attempt of a task is passed to {@code onFailure}. */
+    RegainedRanges(MetadataLog.Setup setup, Consumer<Maintenance.Failed> onFailure) {
+        this.onFailure = onFailure;
         this.setup = setup;
         this.self = setup.settings().node();
         this.local = setup.local();
@@ -93,7 +96,7 @@ final class RegainedRanges {
         return isBusy;
     }
 
-    /** Returns whether a task waits for its retry. A barrier does not count that as progress. */
+    /** Returns whether a task has failed, and has not succeeded since. A barrier does not count that as progress. */
     boolean hasFailed() {
         return failedTasks > 0;
     }
@@ -228,13 +231,13 @@ final class RegainedRanges {
         }
         runningTasks++;
         isBusy = true;
-        send(task);
+        send(task, /* isRetry= */ false);
     }
 
-    private void send(Task task) {
+    private void send(Task task, boolean isRetry) {
         var node = setup.context().getSelf();
         var replyTo = setup.context().spawnAnonymous(Behaviors.<Maintenance.Result>receiveMessage(result -> {
-            node.tell(new Ended(task, result));
+            node.tell(new Ended(task, isRetry, result));
             return Behaviors.stopped();
         }));
         setup.store()
@@ -247,17 +250,22 @@ final class RegainedRanges {
     /** Handles the end of a task, or its retry. {@link PauseEnded} needs no action here: it only wakes up the node. */
     void on(Event event) {
         if (event instanceof Retry retry) {
-            failedTasks--;
-            send(retry.task());
-        } else if (event instanceof Ended ended && ended.result() instanceof Maintenance.Failed failure) {
-            onTaskFailed(ended.task(), failure);
+            send(retry.task(), /* isRetry= */ true);
         } else if (event instanceof Ended ended) {
-            onTaskCompleted(ended.task());
+            if (ended.wasRetry()) {
+                failedTasks--;
+            }
+            if (ended.result() instanceof Maintenance.Failed failure) {
+                onTaskFailed(ended.task(), failure);
+            } else {
+                onTaskCompleted(ended.task());
+            }
         }
     }
 
     private void onTaskFailed(Task task, Maintenance.Failed failure) {
         failedTasks++;
+        onFailure.accept(failure);
         var action = task.isRestore() ? "restore" : "set aside";
         setup.context()
                 .getLog()

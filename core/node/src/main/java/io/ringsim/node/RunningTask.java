@@ -123,18 +123,20 @@ final class RunningTask {
     /** Returns a refusal, unless an earlier round has proposed the change, which may then still be chosen. */
     SchemaOutcome refusal(String reason) {
         return hasProposed()
-                ? new SchemaOutcome.TimedOut(/* required= */ 1, /* received= */ 0, reason)
+                ? new SchemaOutcome.TimedOut(/* required= */ 1, /* received= */ 0, reason, List.of(), List.of())
                 : new SchemaOutcome.Refused(reason);
     }
 
-    /** Returns the outcome of a change that may still take effect, after {@code accepted} voters have accepted it. */
-    SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {
+    /** Returns the outcome of a change that may still take effect, after the given voters have accepted it. */
+    SchemaOutcome unknownOutcome(ClusterMetadata entry, List<NodeId> accepted) {
         return new SchemaOutcome.TimedOut(
                 entry.majority(),
-                accepted,
+                accepted.size(),
                 "the change of the cluster metadata timed out, and may still take effect: " + entry.majority()
-                        + " of the voters " + entry.voterNames() + " must accept it, and " + accepted + " did so far"
-                        + diskErrors());
+                        + " of the voters " + entry.voterNames() + " must accept it, and " + accepted.size()
+                        + " did so far" + diskErrors(),
+                silentVoters(entry, accepted),
+                List.copyOf(abstentions.keySet()));
     }
 
     /**
@@ -145,17 +147,21 @@ final class RunningTask {
     SchemaOutcome unavailableOutcome(@Nullable ClusterMetadata entry, List<NodeId> answered) {
         if (entry == null) {
             return new SchemaOutcome.Unavailable(
-                    /* required= */ 1, /* alive= */ 0, self + " has not received the ring's metadata yet; try again");
+                    /* required= */ 1,
+                    /* alive= */ 0,
+                    self + " has not received the ring's metadata yet; try again",
+                    List.of(),
+                    List.of());
         }
-        var missing = entry.voterNames().stream()
-                .filter(voter -> !answered.contains(voter) && !abstentions.containsKey(voter))
-                .toList();
+        var missing = silentVoters(entry, answered);
         int respondedCount = entry.voters().size() - missing.size();
         if (respondedCount >= entry.majority() && !abstentions.isEmpty()) {
             return new SchemaOutcome.Unavailable(
                     entry.majority(),
                     respondedCount,
-                    "the cluster metadata cannot be stored, so nothing was changed" + diskErrors());
+                    "the cluster metadata cannot be stored, so nothing was changed" + diskErrors(),
+                    List.of(),
+                    List.copyOf(abstentions.keySet()));
         }
 
         return new SchemaOutcome.Unavailable(
@@ -164,7 +170,15 @@ final class RunningTask {
                 "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
                         + " are required, but " + missing + " did not respond to " + self
                         + ". Nothing was changed. Start or reconnect them; if"
-                        + " they are lost for good, see the operation " + OperationKind.UNSAFE_RECOVER + diskErrors());
+                        + " they are lost for good, see the operation " + OperationKind.UNSAFE_RECOVER + diskErrors(),
+                missing,
+                List.copyOf(abstentions.keySet()));
+    }
+
+    private List<NodeId> silentVoters(ClusterMetadata entry, List<NodeId> answered) {
+        return entry.voterNames().stream()
+                .filter(voter -> !answered.contains(voter) && !abstentions.containsKey(voter))
+                .toList();
     }
 
     private String diskErrors() {

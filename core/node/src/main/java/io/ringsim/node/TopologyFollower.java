@@ -116,7 +116,7 @@ final class TopologyFollower implements TopologySource {
         boolean isJoinAborted = topology.placementOf(self).isEmpty()
                 && earlierPlacement.filter(this::isOwnJoin).isPresent();
         if (isJoinAborted) {
-            setup.owner().cancelOperation(LoggedChange.abortedMessage(self));
+            setup.owner().cancelOperation(LoggedChange.abortedIn(topology, self));
         }
     }
 

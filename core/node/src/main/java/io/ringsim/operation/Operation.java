@@ -51,7 +51,17 @@ public interface Operation {
     record RingChanged(RingKnowledge knowledge) implements Command, DeadLetterSuppression {}
 
     /** Aborts the operation. States that were already announced are not rolled back. */
-    record Cancel(String reason) implements Command {}
+    record Cancel(Failure why) implements Command {
+        /** Creates a cancellation that is no node's fault. */
+        public Cancel(String reason) {
+            this(Failure.of(Cause.OTHER, reason));
+        }
+
+        /** {@return the details of the failure} */
+        public String reason() {
+            return why.reason();
+        }
+    }
 
     /**
      * Completes a node removal without waiting for outstanding confirmations, like {@code nodetool removenode force}.
@@ -87,8 +97,9 @@ public interface Operation {
      * Signals that a peer has finished restoring replicas for a node removal.
      *
      * @param missing the data that the peer could not fetch
+     * @param failure why the peer could not fetch it, if a node is at fault
      */
-    record Confirmed(NodeId peer, List<MissingData> missing) implements Command {
+    record Confirmed(NodeId peer, List<MissingData> missing, Optional<Failure> failure) implements Command {
         /** Creates the message with an unmodifiable copy of the list. */
         public Confirmed {
             missing = List.copyOf(missing);
@@ -115,8 +126,8 @@ public interface Operation {
      */
     record RepairResponded(NodeId replica, int sequence, RepairResponse response) implements Command {}
 
-    /** A replica's response to a validation or sync request. */
-    sealed interface RepairResponse permits Trees, Synced, RepairFailure {}
+    /** A replica's response to a request of a repair. */
+    sealed interface RepairResponse permits Trees, Synced, CorruptTables, RepairFailure {}
 
     /**
      * The result of a successful validation.
@@ -136,8 +147,11 @@ public interface Operation {
         INSTANCE
     }
 
-    /** Signals that a validation or sync failed on the replica. */
-    record RepairFailure(String reason) implements RepairResponse {}
+    /** The tables that the replica cannot read. */
+    record CorruptTables(List<Maintenance.CorruptTable> tables) implements RepairResponse {}
+
+    /** Signals that a request failed on the replica. */
+    record RepairFailure(Failure why) implements RepairResponse {}
 
     /** A message from a running operation to its node. */
     @API(status = API.Status.INTERNAL)
@@ -212,7 +226,10 @@ public interface Operation {
     @API(status = API.Status.EXPERIMENTAL)
     record Ended(Outcome outcome) implements Event {}
 
-    /** The cause of a rejection or failure, by which a caller can choose a remedy. */
+    /**
+     * The cause of a rejection or failure, by which a caller can choose a remedy. If stream sessions fail with different
+     * causes, their operation reports the one that is declared first.
+     */
     @API(status = API.Status.EXPERIMENTAL)
     enum Cause {
         /** The ring already has a member with the name of the joining node. */
@@ -245,8 +262,52 @@ public interface Operation {
         WRONG_STATE,
         /** The metadata log did not accept or confirm the change, as when no majority of its voters responds. */
         METADATA_REJECTED,
+        /** A node has a corrupt SSTable, and has quarantined the table. A repair restores the table. */
+        CORRUPT_REPLICA,
+        /** A repair cannot restore a corrupt table, because too few of its other replicas are healthy. */
+        NO_HEALTHY_REPLICA,
+        /** The disk of a node is full. */
+        DISK_FULL,
+        /** The disk of a node rejects reads or writes, or does not respond. */
+        DISK_FAILED,
+        /** A streamed file arrived corrupt, and no retry was left. */
+        CORRUPT_TRANSFER,
+        /** A stream session made no progress, although its ends could reach each other. */
+        STALLED,
+        /** A node did not respond, or its connection was lost. */
+        UNREACHABLE,
+        /** The ends of a stream session disagree about the replicas of a range. */
+        RING_MISMATCH,
+        /** A change has taken effect, but some replicas have not received their data. */
+        MISSING_DATA,
         /** Any other cause, or none. */
         OTHER
+    }
+
+    /**
+     * The reason why an operation failed or was rejected. Immutable.
+     *
+     * @param cause the kind of failure, which determines the remedy
+     * @param nodes the nodes at fault, the likeliest first, as an unmodifiable list; empty if no node is. A node cannot
+     *     tell a dead peer from a broken link, so it lists both ends. A simulation narrows this to the nodes that were down.
+     * @param reason the details, such as files and tokens, for logs and for people; no code may depend on the text
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record Failure(Cause cause, List<NodeId> nodes, String reason) {
+        /** Creates the failure with an unmodifiable copy of the list. */
+        public Failure {
+            nodes = List.copyOf(nodes);
+        }
+
+        /** {@return a failure that is the fault of the given nodes} */
+        public static Failure of(Cause cause, String reason, NodeId... nodes) {
+            return new Failure(cause, List.of(nodes), reason);
+        }
+
+        /** {@return a copy with other details} */
+        public Failure withReason(String details) {
+            return new Failure(cause, nodes, details);
+        }
     }
 
     /** The result of an operation: completed, failed or rejected. Immutable. */
@@ -262,7 +323,12 @@ public interface Operation {
 
         /** {@return the kind of the {@link #reason}} */
         default Cause cause() {
-            return Cause.OTHER;
+            return failure().map(Failure::cause).orElse(Cause.OTHER);
+        }
+
+        /** {@return why the operation failed or was rejected, or empty if it completed} */
+        default Optional<Failure> failure() {
+            return Optional.empty();
         }
     }
 
@@ -303,7 +369,7 @@ public interface Operation {
      * @param sessions the results of the stream sessions, in order of completion
      */
     @API(status = API.Status.EXPERIMENTAL)
-    record Failed(Cause cause, String reason, List<SessionResult> sessions) implements Outcome {
+    record Failed(Failure why, List<SessionResult> sessions) implements Outcome {
         /** Creates the outcome with an unmodifiable copy of the list. */
         public Failed {
             sessions = List.copyOf(sessions);
@@ -319,26 +385,25 @@ public interface Operation {
             this(Cause.OTHER, reason, sessions);
         }
 
-        /** {@return the reason of a failed stream plan, which lists each failed session} */
-        @API(status = API.Status.INTERNAL)
-        public static String describe(List<SessionResult> sessions) {
-            var reasons = new StringBuilder("Stream failed:");
-            for (var session : sessions) {
-                if (!session.completed()) {
-                    reasons.append(' ')
-                            .append(session.peer())
-                            .append(": ")
-                            .append(session.failure())
-                            .append(';');
-                }
-            }
-            return reasons.substring(0, reasons.length() - 1);
+        /** Creates an outcome without a node at fault. */
+        public Failed(Cause cause, String reason, List<SessionResult> sessions) {
+            this(Failure.of(cause, reason), sessions);
+        }
+
+        @Override
+        public String reason() {
+            return why.reason();
+        }
+
+        @Override
+        public Optional<Failure> failure() {
+            return Optional.of(why);
         }
     }
 
     /** The outcome of an operation that was rejected before it started. Nothing has changed. */
     @API(status = API.Status.EXPERIMENTAL)
-    record Refused(Cause cause, String reason) implements Outcome {
+    record Refused(Failure why) implements Outcome {
         /**
          * Creates an outcome with the cause {@link Cause#OTHER}.
          *
@@ -346,6 +411,21 @@ public interface Operation {
          */
         public Refused(String reason) {
             this(Cause.OTHER, reason);
+        }
+
+        /** Creates an outcome without a node at fault. */
+        public Refused(Cause cause, String reason) {
+            this(Failure.of(cause, reason));
+        }
+
+        @Override
+        public String reason() {
+            return why.reason();
+        }
+
+        @Override
+        public Optional<Failure> failure() {
+            return Optional.of(why);
         }
     }
 }

@@ -12,8 +12,10 @@ import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.spi.NodeRecord.Stage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -149,6 +151,16 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                 FormValues.flag("incremental", options.isIncremental()));
     }
 
+    /** A node that has not joined yet is accepted here if a repair can refetch its corrupt tables. */
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        boolean isNew = preconditions.stage() == Stage.NEEDS_BOOTSTRAP || preconditions.stage() == Stage.IN_PROGRESS;
+        return isNew && preconditions.refetchesTables()
+                ? preconditions.rejectIfBusy()
+                : Request.super.rejectionReason(preconditions);
+    }
+
     /**
      * Returns a plan without transfers, because mismatches are not known in advance. Rejects the repair if a replica is
      * down.
@@ -185,7 +197,7 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         for (var session : sessions) {
             for (var replica : session.replicas()) {
                 if (!choice.alive().test(replica)) {
-                    return new Refusal(Refusal.Kind.NODE_DOWN, "Endpoint not alive: " + replica);
+                    return new Refusal(Refusal.Kind.NODE_DOWN, "Endpoint not alive: " + replica, replica);
                 }
             }
         }

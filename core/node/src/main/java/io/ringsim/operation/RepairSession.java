@@ -22,7 +22,7 @@ public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeI
         replicas = List.copyOf(replicas);
     }
 
-    /** Returns the sessions of a repair in execution order. Ranges with only one participating replica are skipped. */
+    /** Returns the sessions of a repair in execution order. */
     public static List<RepairSession> of(Repair repair, TokenRing ring, List<Keyspace> keyspaces) {
         var sessions = new ArrayList<RepairSession>();
         for (var keyspace : keyspaces) {
@@ -33,7 +33,7 @@ public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeI
             for (var group : rangesByReplicas(repair, ring, keyspace).entrySet()) {
                 var replicas = group.getKey();
                 var ranges = group.getValue();
-                if (replicas.size() > 1 && !ranges.isEmpty()) {
+                if (!ranges.isEmpty()) {
                     sessions.add(new RepairSession(keyspace.name(), ranges, replicas));
                 }
             }

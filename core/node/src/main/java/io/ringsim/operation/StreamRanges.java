@@ -104,7 +104,7 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
             if (!view.ring().isMember(member)) {
                 return new Refusal(Refusal.Kind.NOT_A_MEMBER, member + " is not a member of the ring");
             } else if (!choice.alive().test(member)) {
-                return new Refusal(Refusal.Kind.NODE_DOWN, member + " is down; start it first");
+                return new Refusal(Refusal.Kind.NODE_DOWN, member + " is down; start it first", member);
             }
         }
         return planTransfers(view.ring(), matching.get());

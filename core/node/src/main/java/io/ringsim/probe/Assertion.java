@@ -101,6 +101,7 @@ public enum Assertion {
     DISK_USE_IS_SUM_OF_PARTS(
             "storage",
             "The use of a size-only disk is the sum of its SSTables, copies, snapshots, incoming files and hints"),
+    REFETCH_INTERSECTS_QUORUMS("storage", "The sources of each range intersect every quorum"),
     PURGE_AWAITS_GC_GRACE("storage", "A tombstone is purged only after gc_grace_seconds"),
     PURGE_UNCOVERS_NOTHING("storage", "No memtable or other SSTable may hold data that it shadows"),
     PURGE_AWAITS_INCOMING_FILES("storage", "No tombstone is purged while a file of its table is arriving"),

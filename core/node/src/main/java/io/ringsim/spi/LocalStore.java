@@ -9,6 +9,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
+import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
@@ -80,8 +81,22 @@ public interface LocalStore {
 
     sealed interface ReadOutcome extends DeadLetterSuppression permits Rows, Page, Refused {}
 
-    /** The local result of a partition read, including tombstones that have not been purged. */
-    record Rows(Partition partition) implements ReadOutcome {}
+    /**
+     * The local result of a partition read, including tombstones that have not been purged.
+     *
+     * @param refetchId identifies the latest {@linkplain Maintenance.Refetch refetch} of the table, or of the table whose
+     *     Paxos state was read; 0 if there was none. A refetch can lose the writes that only this replica had
+     */
+    record Rows(Partition partition, long refetchId) implements ReadOutcome {
+        public Rows(Partition partition) {
+            this(partition, /* refetchId= */ 0);
+        }
+
+        /** Returns the suffix for names under which a replica must not continue its state from before a refetch. */
+        public String refetchSuffix() {
+            return refetchId == 0 ? "" : "~" + refetchId;
+        }
+    }
 
     /**
      * Returns the clustering of the row in {@link #PAXOS} that holds the Paxos state for the given table. Each
@@ -89,6 +104,13 @@ public interface LocalStore {
      */
     static Bytes paxosRow(TableId table) {
         return Bytes.utf8(table.keyspace() + "." + table.uniqueName());
+    }
+
+    /** Returns whether a query reads a table, or the Paxos state of that table. */
+    static boolean readsStateOf(PartitionQuery query, TableId table) {
+        return query.table().equals(PAXOS.id())
+                ? query.slices().contains(Slice.of(paxosRow(table)))
+                : query.table().equals(table);
     }
 
     /** Returns whether a table is one of the {@link #SYSTEM_TABLES}. */

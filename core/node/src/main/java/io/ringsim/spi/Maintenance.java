@@ -6,8 +6,10 @@ import io.ringsim.data.TableId;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,6 +33,7 @@ public interface Maintenance {
                     RestoreOldCopies,
                     CompactOldCopies,
                     SetCompactionThroughput,
+                    Refetch,
                     Validate,
                     GetSplitToken,
                     GetOpenResources {}
@@ -106,8 +109,44 @@ public interface Maintenance {
      * partitions.
      *
      * @param ranges the ranges to validate; must not wrap around
+     * @param tables the only tables to validate; empty for all
      */
-    record Validate(KeyspaceRanges ranges, ActorRef<? super Validation> replyTo) implements Command {}
+    record Validate(KeyspaceRanges ranges, List<TableId> tables, ActorRef<? super Validation> replyTo)
+            implements Command {
+        public Validate(KeyspaceRanges ranges, ActorRef<? super Validation> replyTo) {
+            this(ranges, List.of(), replyTo);
+        }
+    }
+
+    /**
+     * Takes a corrupt table through one phase of a <em>refetch</em>, which replaces all its SSTables with the data of the
+     * other replicas. Replies once the change is durable, with all replicated tables that are not readable afterwards.
+     *
+     * @param table the table; empty for {@link Phase#FIND}
+     */
+    record Refetch(Phase phase, Optional<CorruptTable> table, ActorRef<? super RefetchOutcome> replyTo)
+            implements Command {
+        /** The phases, in order. Each can be repeated. */
+        public enum Phase {
+            /** Changes nothing. */
+            FIND,
+            /** Sets aside the SSTables of a quarantined table, which then accepts writes and the streams of repairs, but no reads. */
+            BEGIN,
+            /** Makes a table readable, unless another refetch than the given one has begun since. */
+            END
+        }
+    }
+
+    /**
+     * A table that is quarantined, or whose refetch has not ended.
+     *
+     * @param refetchId identifies the table's latest refetch; 0 if it has had none
+     */
+    record CorruptTable(TableId id, long refetchId) {}
+
+    sealed interface RefetchOutcome permits CorruptTables, Failed {}
+
+    record CorruptTables(List<CorruptTable> tables) implements RefetchOutcome {}
 
     /** Requests the token that splits the keys of a range in half, as the token for a bootstrapping node. */
     record GetSplitToken(TokenRange range, ActorRef<? super SplitToken> replyTo) implements Command {}
@@ -136,7 +175,13 @@ public interface Maintenance {
      */
     record Done(long bytes) implements Result {}
 
-    record Failed(String reason) implements Result, Validation, Snapshots.SearchOutcome {}
+    record Failed(FailureCause cause, String reason)
+            implements Result, Validation, RefetchOutcome, Snapshots.SearchOutcome {
+        /** Creates a failure that the disk has not caused. */
+        public Failed(String reason) {
+            this(FailureCause.OTHER, reason);
+        }
+    }
 
     /** Requests the number of resources that streaming holds. Both counts are 0 when no stream is running. */
     record GetOpenResources(ActorRef<? super OpenResources> replyTo) implements Command {}

@@ -122,16 +122,16 @@ public interface RangeStreamer {
         }
     }
 
-    /** The cause of a session's failure, if the reporting node detected the cause itself. */
+    /** The cause of a session's failure, as the end that failed first has detected it. */
     @API(status = API.Status.EXPERIMENTAL)
     enum FailureCause {
         /** The session did not fail. */
         NONE,
         /** A file arrived corrupt, and no retry was left. */
         CORRUPT_TRANSFER,
-        /** A file on this node's disk is corrupt. */
+        /** A stored file is corrupt. */
         CORRUPT_FILE,
-        /** A size-only store, which models the size of the data without storing rows, has reached its capacity. */
+        /** A disk is full. */
         NO_SPACE,
         /** The peer requested or sent ranges of which this node is not a replica. */
         NOT_A_REPLICA,
@@ -141,8 +141,16 @@ public interface RangeStreamer {
         RANGE_SUSPENDED,
         /** The plan was cancelled. */
         CANCELLED,
-        /** Any other cause, such as a timeout or a lost connection. */
-        OTHER
+        /** Any other cause, such as an exception. */
+        OTHER,
+        /** A disk rejects reads or writes, or does not respond. */
+        DISK_ERROR,
+        /** The connection was lost or silent, or the peer no longer has the session. */
+        CONNECTION,
+        /** The ends exchange keep-alives, but no data. */
+        STALLED,
+        /** An end is shutting down. */
+        SHUTDOWN
     }
 
     /**
@@ -151,7 +159,11 @@ public interface RangeStreamer {
      * @param peer the other end of the session
      * @param completed whether the session succeeded
      * @param failure the failure reason; empty if the session succeeded
+     * @param retries the files that either end has sent again
+     * @param retriesRequested those of the retries that this node has asked for
      * @param done the transfers that are complete and need not be repeated; all of them if the session succeeded
+     * @param atFault the end that failed; both ends, the peer first, if the cause lies between them or could be at either;
+     *     empty if the session succeeded
      */
     @API(status = API.Status.EXPERIMENTAL)
     record SessionResult(
@@ -164,9 +176,12 @@ public interface RangeStreamer {
             long bytesSent,
             long bytesReceived,
             int retries,
-            List<Transfer> done) {
-        /** Creates the result with an immutable copy of the list. */
+            int retriesRequested,
+            List<Transfer> done,
+            List<NodeId> atFault) {
+        /** Creates the result with immutable copies of the lists. */
         public SessionResult {
+            atFault = List.copyOf(atFault);
             done = List.copyOf(done);
         }
     }

@@ -156,7 +156,10 @@ class BootstrapTest {
 
             assertThat(outcomes)
                     .singleElement()
-                    .isEqualTo(new Operation.Failed("Unable to contact any seeds!", List.of()));
+                    .isEqualTo(new Operation.Failed(
+                            Operation.Failure.of(
+                                    Operation.Cause.UNREACHABLE, "Unable to contact any seeds!", new NodeId("n4")),
+                            List.of()));
         }
     }
 

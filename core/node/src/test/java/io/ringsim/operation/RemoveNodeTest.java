@@ -232,7 +232,11 @@ class RemoveNodeTest {
             assertThat(outcomes)
                     .singleElement()
                     .isEqualTo(new Operation.Failed(
-                            "Endpoint n3 generation changed while trying to remove it", List.of()));
+                            Operation.Failure.of(
+                                    Operation.Cause.NODE_ALIVE,
+                                    "Endpoint n3 generation changed while trying to remove it",
+                                    new NodeId("n3")),
+                            List.of()));
             assertThat(seen(ring, "n2")).isEqualTo("n1 n2 n3 n4 leaving");
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.NORMAL);
         }

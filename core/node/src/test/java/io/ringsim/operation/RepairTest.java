@@ -146,7 +146,8 @@ class RepairTest {
             ring.crash("n3");
             ring.runFor(MINUTE);
             assertThat(ring.operate("n1", repair(Parallelism.PARALLEL, false)))
-                    .containsExactly(new Operation.Refused(Operation.Cause.NODE_DOWN, "Endpoint not alive: n3"));
+                    .containsExactly(new Operation.Refused(Operation.Failure.of(
+                            Operation.Cause.NODE_DOWN, "Endpoint not alive: n3", new NodeId("n3"), new NodeId("n1"))));
         }
     }
 }

@@ -58,7 +58,18 @@ public final class FakeStreamer {
             boolean fails = control.failing().contains(peer);
             var cause = fails ? RangeStreamer.FailureCause.OTHER : RangeStreamer.FailureCause.NONE;
             var result = new SessionResult(
-                    peer, !fails, fails ? "told to fail" : "", cause, 0, 0, 0, 0, 0, fails ? List.of() : transfers);
+                    peer,
+                    !fails,
+                    fails ? "told to fail" : "",
+                    cause,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    fails ? List.of() : transfers,
+                    fails ? List.of(peer) : List.of());
             results.add(result);
             stream.replyTo().tell(new SessionEnded(stream.plan(), result));
         });

@@ -130,5 +130,19 @@ public enum Improvement {
      *
      * <p>Paxos v1 does neither.
      */
-    PROTECTS_PAXOS_STATE
+    PROTECTS_PAXOS_STATE,
+    /**
+     * A repair replaces a replica's corrupt table with the data of the other replicas. It also validates the ranges
+     * that have only one replica.
+     *
+     * <p>The validation fails until the operator has scrubbed or removed the SSTable.
+     */
+    REFETCHES_CORRUPT_TABLES,
+    /**
+     * A repair fails if a replica is silent for 150 s, or takes three hours to validate a range. A stream session fails
+     * after 10 minutes without progress, unless the socket timeout is longer.
+     *
+     * <p>A repair waits for as long as the replica is up, and a session for 12 hours.
+     */
+    BOUNDED_WAITS_FOR_REPLICAS
 }

@@ -2,6 +2,7 @@ package io.ringsim.schema;
 
 import io.ringsim.ring.NodeId;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -31,6 +32,16 @@ public sealed interface SchemaOutcome {
     sealed interface Failure extends SchemaOutcome {
         /** {@return what went wrong, and what to do about it} */
         String reason();
+
+        /** {@return the voters whose disks have failed, as an unmodifiable list} */
+        default List<NodeId> failedDisks() {
+            return List.of();
+        }
+
+        /** {@return the voters that did not respond, as an unmodifiable list} */
+        default List<NodeId> silent() {
+            return List.of();
+        }
     }
 
     /**
@@ -40,7 +51,8 @@ public sealed interface SchemaOutcome {
      * @param alive the number of voters that responded
      * @param reason the voters that are missing or whose disks fail, and the remedy
      */
-    record Unavailable(int required, int alive, String reason) implements Failure {}
+    record Unavailable(int required, int alive, String reason, List<NodeId> silent, List<NodeId> failedDisks)
+            implements Failure {}
 
     /**
      * The change was proposed, but too few voters accepted it in time. It may still take effect.
@@ -49,7 +61,25 @@ public sealed interface SchemaOutcome {
      * @param received the number of voters that accepted the change
      * @param reason a description of the timeout
      */
-    record TimedOut(int required, int received, String reason) implements Failure {}
+    record TimedOut(int required, int received, String reason, List<NodeId> silent, List<NodeId> failedDisks)
+            implements Failure {}
+
+    /** The reason why a node has not confirmed a progress barrier. An operation reports the cause of the same name. */
+    enum Obstacle {
+        NODE_DOWN,
+        UNREACHABLE,
+        CORRUPT_REPLICA,
+        DISK_FULL,
+        DISK_FAILED;
+
+        /** {@return whether the node itself reports this obstacle, so that no link is at fault} */
+        public boolean isReported() {
+            return this != NODE_DOWN && this != UNREACHABLE;
+        }
+    }
+
+    /** The nodes have not confirmed the progress barrier of a topology change, a repair or a rebuild. */
+    record Unconfirmed(Obstacle obstacle, List<NodeId> nodes, String reason) implements Failure {}
 
     /** The change was rejected, and the schema is unchanged. */
     record Refused(String reason) implements Failure {}

@@ -3,17 +3,38 @@ package io.ringsim.server;
 import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.verdict.FailedOperation;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Formats the outcome of an operation for the admin API. */
 final class Outcomes {
     private Outcomes() {}
 
     static String json(Operation.Outcome outcome) {
-        return json(Expectation.Outcome.of(outcome).word(), outcome.reason());
+        var fields = new LinkedHashMap<String, Object>();
+        FailedOperation.failureOf(outcome).ifPresent(failure -> {
+            fields.put("cause", failure.cause().name());
+            fields.put("atFault", failure.nodes());
+            remedyOf(failure).ifPresent(remedy -> fields.put("remedy", remedy));
+        });
+        return json(Expectation.Outcome.of(outcome).word(), outcome.reason(), fields);
+    }
+
+    private static Optional<String> remedyOf(Operation.Failure failure) {
+        var again = ", and run the operation again";
+        return failure.nodes().stream().findFirst().map(node -> switch (failure.cause()) {
+            case CORRUPT_REPLICA -> "run ringsim admin repair --node " + node + " on its host" + again;
+            case MISSING_DATA -> "run ringsim admin repair --node " + node + " on its host";
+            case DISK_FULL -> "free disk space on " + node + ", as with ringsim admin clear-snapshot" + again;
+            case DISK_FAILED -> "check the disk of " + node + again;
+            case NODE_DOWN, UNREACHABLE, STALLED, CORRUPT_TRANSFER ->
+                "check " + failure.nodes() + " and the network between them with ringsim status" + again;
+            default -> null;
+        });
     }
 
     /** Returns the outcome of an operation on several nodes, which has failed if there is a problem. */

@@ -78,9 +78,11 @@ final class SnapshotOperations {
     /** Prefixes the reason of a failure or refusal with the node, because the response has one outcome for all nodes. */
     private static Operation.Outcome withNodeInReason(Operation.Outcome outcome, NodeId node) {
         var reason = node + ": " + outcome.reason();
-        if (outcome instanceof Operation.Failed) {
-            return new Operation.Failed(reason, outcome.sessions());
+        if (outcome instanceof Operation.Failed failed) {
+            return new Operation.Failed(failed.why().withReason(reason), outcome.sessions());
         }
-        return outcome instanceof Operation.Refused ? new Operation.Refused(reason) : outcome;
+        return outcome instanceof Operation.Refused refused
+                ? new Operation.Refused(refused.why().withReason(reason))
+                : outcome;
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.storage.sstable.SSTableVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -89,6 +90,34 @@ class DeployedRingTest {
         verify();
         account();
         stopAll();
+    }
+
+    @Test
+    void aRepairRestoresACorruptReplicaWithoutARestartAndAHostThenJoins() throws Exception {
+        begin();
+        var first = hosts.get(0);
+        for (var host : hosts) {
+            assertThat(host.tell("pause")).startsWith("paused");
+        }
+        first.operate("flush?node=h1-1");
+        try (var files = Files.walk(first.data().resolve("h1-1/data"))) {
+            var data = files.filter(file -> file.toString().endsWith("Data.db")
+                            && !file.toString().contains("system"))
+                    .findFirst()
+                    .orElseThrow();
+            var bytes = Files.readAllBytes(data);
+            bytes[bytes.length / 2] ^= 1;
+            Files.write(data, bytes, StandardOpenOption.WRITE);
+        }
+
+        assertThat(first.operate("repair?node=h1-1")).contains("Restored ");
+
+        assertThat(first.operate("repair?node=h1-1&preview=true")).contains(": 0 ranges differ");
+        var fourth = host("h4", "r1");
+        hosts.add(fourth);
+        fourth.start();
+        awaitUp(hosts, 4 * NODES);
+        assertThat(fourth.tell("verify " + first.acknowledged())).matches("verified (\\d+) of \\1");
     }
 
     private void begin() throws IOException {

@@ -121,9 +121,9 @@ public record LastCopies(RunHistory history) {
     }
 
     private boolean isDestroyedByFault(NodeId node, AcknowledgedWrite write) {
-        boolean hasLostDisk = !history.losses()
-                .lossesSince(node, Loss.Kind.DISK_LOSS, write.began())
-                .isEmpty();
+        boolean hasLostDisk = history.losses()
+                .findEmptying(node, write.partition(), write.began())
+                .isPresent();
         return hasLostDisk
                 || history.losses().lossesSince(node, Loss.Kind.POWER_LOSS, write.began()).stream()
                         .anyMatch(loss -> loss.hasDestroyed(write.partition(), write.isIn()));

@@ -111,7 +111,11 @@ public final class Boundary {
             otherKeys.forEach((key, otherValue) -> prefix.append(table.heading(key) + " " + otherValue + ": "));
             var failure = row.failures().stream()
                     .findFirst()
-                    .map(first -> first.missedBound().orElse(first.summary()));
+                    .map(first -> first.missedBound()
+                            .or(() -> first.pattern()
+                                    .kind()
+                                    .map(kind -> kind.headline(first.pattern().subject())))
+                            .orElse(first.summary()));
             searches.computeIfAbsent(prefix + table.heading(axis.name()), any -> new TreeMap<>())
                     .put(axis.numbers().get(axis.values().indexOf(value)), new Trial(value, failure));
         }

@@ -204,8 +204,15 @@ public final class ResultTable {
             }
         }
         boolean hasLimits = selection.patterns().isEmpty()
-                && rows.stream().anyMatch(row -> row.limitedBy().isPresent());
+                && rows.stream().anyMatch(row -> row.limitedBy().isPresent() && !hasBroken(row));
         return hasLimits ? table.text("Limited by", row -> row.limitedBy().orElse("-")) : table;
+    }
+
+    /** Returns whether all runs of a row have failed for a reason other than a bound, so that their speed is beside the point. */
+    private static boolean hasBroken(ScenarioResult row) {
+        return row.failedSeeds().size() == row.finishedRuns()
+                && row.failures().stream()
+                        .allMatch(failure -> failure.missedBound().isEmpty());
     }
 
     DataTable<Metric> rowPerMetric() {

@@ -15,6 +15,7 @@ import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.sweep.FailureGroup;
+import io.ringsim.sweep.FailurePattern;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.verdict.Warning;
 import java.nio.file.Path;
@@ -90,6 +91,8 @@ public record ScenarioResult(
      *
      * @param summary the {@link RunResult#summary}
      * @param missedBound the missed bound on a metric, and the metric's value; empty for other failures
+     * @param pattern equal for the failures of variants that fail alike
+     * @param remedy the {@link RunResult#remedy}
      */
     public record Failure(
             Status outcome,
@@ -98,7 +101,9 @@ public record ScenarioResult(
             List<Long> seeds,
             String replay,
             Optional<String> explain,
-            Optional<String> missedBound) {
+            Optional<String> missedBound,
+            FailurePattern pattern,
+            Optional<String> remedy) {
         /** Returns the commands that repeat and explain the first seed. */
         public List<String> commands() {
             return Stream.concat(Stream.of(replay), explain.stream()).toList();
@@ -274,7 +279,16 @@ public record ScenarioResult(
                 ? Status.ERROR
                 : Status.valueOf(run.outcome().name());
         var explain = Offender.hasExplanation(run) ? folder.map(StoredRun::explainCommand) : Optional.<String>empty();
-        return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain, missedBound(run));
+        return new Failure(
+                status,
+                run.summary(),
+                run.reason(),
+                group.seeds(),
+                replay,
+                explain,
+                missedBound(run),
+                FailurePattern.of(run),
+                run.remedy());
     }
 
     private static Optional<String> missedBound(RunResult run) {

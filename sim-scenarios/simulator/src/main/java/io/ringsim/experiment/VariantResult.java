@@ -11,7 +11,6 @@ import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -113,18 +112,25 @@ public final class VariantResult {
         return warnings;
     }
 
-    /** Returns the warnings of one scenario's variants. A warning that all variants share appears only once. */
+    /** Returns the warnings of one scenario's variants. Of the variants' warnings that are alike, only the most severe remains. */
     private static List<Warning> labeledWarnings(String scenario, List<VariantResult> variants) {
-        var commonWarnings = new ArrayList<>(variants.get(0).warnings());
-        variants.forEach(variant -> commonWarnings.retainAll(variant.warnings()));
-        var labeledWarnings = new LinkedHashSet<Warning>();
+        var groups = new LinkedHashMap<Warning.Group, LinkedHashMap<String, Warning>>();
         for (var variant : variants) {
             for (var warning : variant.warnings()) {
-                boolean isCommon = variants.size() > 1 && commonWarnings.contains(warning);
-                labeledWarnings.add(warning.withPrefix((isCommon ? scenario : variant.folder.label()) + ": "));
+                groups.computeIfAbsent(warning.group(), any -> new LinkedHashMap<>())
+                        .put(variant.folder.label(), warning);
             }
         }
-        return List.copyOf(labeledWarnings);
+
+        var labeled = new ArrayList<Warning>();
+        for (var byVariant : groups.values()) {
+            var worst = Collections.min(byVariant.entrySet(), Map.Entry.comparingByValue(Warning.BY_RANK));
+            boolean isCommon = byVariant.size() == variants.size()
+                    && byVariant.values().stream().allMatch(worst.getValue()::equals);
+            var label = isCommon ? scenario : "worst of " + byVariant.size() + " variants";
+            labeled.add(worst.getValue().withPrefix((byVariant.size() == 1 ? worst.getKey() : label) + ": "));
+        }
+        return labeled;
     }
 
     /** Returns whether the variants of a scenario that differ only in the key have the same results. */

@@ -8,6 +8,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.BitRot;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.setup.MembershipKind;
 import java.time.Duration;
@@ -100,7 +101,7 @@ final class TimelineChecks {
     }
 
     /**
-     * Reports the faults that can have no effect with the given membership protocol. If the fault would have an effect
+     * Reports the faults that can have no effect with the tables or the given membership protocol. If the fault would have an effect
      * with another profile, the report is only a warning. The reason is that the lock file of a scenario with several
      * profiles names only the chosen profile, but keeps all steps.
      *
@@ -110,6 +111,9 @@ final class TimelineChecks {
         for (var item : stepsByItem.entrySet()) {
             if (!(item.getValue().get(0).action() instanceof Fault fault)) {
                 continue;
+            }
+            if (fault instanceof BitRot && symbols.rowTables().isEmpty()) {
+                symbols.problems().error(item.getKey(), BitRot.NEEDS_ROWS, BitRot.REMEDY);
             }
             var need = fault.unmetNeed(membership).orElse(null);
             if (need == null) {

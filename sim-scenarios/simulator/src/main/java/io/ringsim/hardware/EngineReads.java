@@ -32,7 +32,7 @@ final class EngineReads {
             return Optional.of(Partition.empty(partition.key()));
         }
         try {
-            return store.get().quarantineCause().isPresent()
+            return store.get().availability().unreadableCause().isPresent()
                     ? Optional.empty()
                     : Optional.of(store.get().readUnpurged(partition.key()));
         } catch (CorruptFileException corrupt) {

@@ -10,6 +10,7 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The disk of a simulated node, with methods to inspect it and to inject faults. The disk survives crashes and restarts
@@ -64,12 +65,20 @@ public interface NodeDisk {
     void release(boolean isPowerLoss);
 
     /**
-     * Corrupts data files. With real rows, bits are flipped permanently in randomly chosen SSTables. On a size-only
-     * disk, the next files that are read for streaming are corrupt.
+     * Damages the next files that are read for streaming, once each. The stored files stay intact.
      *
-     * @param files the number of files to corrupt
+     * @param files the number of files, in addition to those of earlier calls
+     * @param onDamage runs before one of these files is damaged, and spares the file by returning false
      */
-    void corruptFiles(int files);
+    void corruptSentFiles(int files, BooleanSupplier onDamage);
+
+    /**
+     * Permanently flips bits in randomly chosen SSTables of the tables with rows.
+     *
+     * @param files the maximum number of SSTables to damage
+     * @return the number of damaged SSTables, which is 0 if the disk has none with rows
+     */
+    int corruptSSTables(int files);
 
     /**
      * Slows down all disk operations until this method is called again.

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
@@ -168,7 +169,8 @@ public final class RowsNodeDisk implements NodeDisk {
                         },
                         withheld),
                 log);
-        return shared.hasSizedTables() ? sized.createMixedStore(rows, this::hasRows) : rows;
+        var store = shared.hasSizedTables() ? sized.createMixedStore(rows, this::hasRows) : rows;
+        return sized.sentFileDamage().intercept(store, this::hasRows);
     }
 
     /**
@@ -404,7 +406,7 @@ public final class RowsNodeDisk implements NodeDisk {
             throws IOException {
         boolean isServed = opened.tables()
                 .find(table)
-                .filter(store -> store.quarantineCause().isEmpty()
+                .filter(store -> store.availability().unreadableCause().isEmpty()
                         && !store.availability().isDropped())
                 .isPresent();
         try {
@@ -449,16 +451,15 @@ public final class RowsNodeDisk implements NodeDisk {
         });
     }
 
-    /**
-     * Permanently flips bits throughout the given number of data files. If the ring has only size-only tables, corrupts
-     * their next streamed files instead.
-     */
     @Override
-    public void corruptFiles(int files) {
-        if (shared.tables().isEmpty() && shared.hasSizedTables()) {
-            sized.corruptFiles(files);
-        }
-        runUntimed(() -> TableFiles.corrupt(disk, shared.tables().keySet(), files, random));
+    public void corruptSentFiles(int files, BooleanSupplier onDamage) {
+        sized.corruptSentFiles(files, onDamage);
+    }
+
+    @Override
+    public int corruptSSTables(int files) {
+        return runUntimed(() -> TableFiles.corrupt(disk, shared.tables().keySet(), files, random))
+                .size();
     }
 
     @Override
@@ -467,9 +468,17 @@ public final class RowsNodeDisk implements NodeDisk {
                 .flatMap(corruption -> corruption.map(CorruptFileException::getMessage));
     }
 
+    /** Returns whether the running store has quarantined the table. */
+    public boolean isQuarantined(TableId table) {
+        return runningEngine()
+                .flatMap(opened -> opened.tables().find(table))
+                .flatMap(TableStore::quarantineCause)
+                .isPresent();
+    }
+
     private static Optional<CorruptFileException> firstCorruption(StorageEngine opened) {
         return opened.tables().all().stream()
-                .flatMap(table -> table.quarantineCause().stream())
+                .flatMap(table -> table.availability().unreadableCause().stream())
                 .findFirst();
     }
 
@@ -489,6 +498,9 @@ public final class RowsNodeDisk implements NodeDisk {
     @Override
     public Runnable hang(int changes, Duration duration) {
         faultHistory.setActive(Cause.HUNG, true);
+        if (changes == 0 && shared.hasSizedTables()) {
+            sized.stall(duration);
+        }
         var cancel = disk.faults().hangAfter(changes, random);
         return () -> {
             faultHistory.setActive(Cause.HUNG, false);

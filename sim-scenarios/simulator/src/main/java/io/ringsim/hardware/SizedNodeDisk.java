@@ -20,6 +20,7 @@ import io.ringsim.storage.sized.SizedStorage;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** A node disk that tracks only table sizes. All writes are durable immediately. */
@@ -27,11 +28,13 @@ public final class SizedNodeDisk implements NodeDisk {
     private final SizedDisk disk;
     private final StorageSettings settings;
     private final Clock clock;
+    private final SentFileDamage sentFileDamage;
 
     SizedNodeDisk(SizedDisk disk, StorageSettings settings, Clock clock) {
         this.disk = disk;
         this.settings = settings;
         this.clock = clock;
+        this.sentFileDamage = new SentFileDamage(disk.faults());
     }
 
     @Override
@@ -46,7 +49,7 @@ public final class SizedNodeDisk implements NodeDisk {
                     Amounts.count(tables.size(), "size-only table") + " with data, "
                             + Amounts.count(sstables, "SSTable") + ", " + Amounts.bytes(bytes()));
             log.reportSkipped(StartupLog.Step.COMMIT_LOG_REPLAY, "size-only tables have no commit log");
-            return store;
+            return sentFileDamage.intercept(store, /* hasRows= */ table -> false);
         });
     }
 
@@ -124,8 +127,17 @@ public final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public void corruptFiles(int files) {
-        disk.faults().corruptNextReads(files);
+    public void corruptSentFiles(int files, BooleanSupplier onDamage) {
+        sentFileDamage.add(files, onDamage);
+    }
+
+    SentFileDamage sentFileDamage() {
+        return sentFileDamage;
+    }
+
+    @Override
+    public int corruptSSTables(int files) {
+        return 0;
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class FaultHistory {
         private final LinkSet links;
         private final Duration delay;
         private @Nullable Duration endedAt;
-        private boolean hasMatched;
+        private @Nullable Duration lastMatch;
 
         private Period(RunEvent.FaultStarted start, LinkSet links, Duration delay) {
             this.start = start;
@@ -43,6 +43,11 @@ public final class FaultHistory {
         /** Returns what the fault did; {@link Impact#NONE} if it found no target. */
         public Impact impact() {
             return start.impact();
+        }
+
+        /** Returns the kind of the fault, as a scenario names it. */
+        public String kind() {
+            return start.fault();
         }
 
         public FaultTarget target() {
@@ -77,9 +82,14 @@ public final class FaultHistory {
             return startedAt().compareTo(until) <= 0 && endedAt().compareTo(from) >= 0;
         }
 
-        /** Returns whether a fault on one type of message has met such a message. */
+        /** Returns whether a fault on one type of message has met such a message, or one on sent files a file. */
         public boolean hasMatched() {
-            return hasMatched;
+            return lastMatch != null;
+        }
+
+        /** Returns whether the fault has {@linkplain #hasMatched matched} at or after the given time. */
+        public boolean hasMatchedSince(Duration time) {
+            return lastMatch != null && lastMatch.compareTo(time) >= 0;
         }
 
         public boolean isOn(NodeId node) {
@@ -168,9 +178,9 @@ public final class FaultHistory {
         }
     }
 
-    /** Records that a fault on one type of message has met such a message. */
+    /** Records that a fault has met a message of its type, or a file. */
     public void recordMatch(Period period) {
-        period.hasMatched = true;
+        period.lastMatch = clock.get();
     }
 
     /**

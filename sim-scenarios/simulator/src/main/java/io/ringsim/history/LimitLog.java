@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.data.TableId;
 import io.ringsim.history.Limit.Kind;
 import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Measurements.CreditWait;
@@ -63,6 +64,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     /** The index of each flow's last entry in {@link #creditWaits}. */
     private final Map<Pacer.Flow, Integer> lastWaitIndexes = new HashMap<>();
 
+    /** The times at which a refetch began to wait for the writes in progress. */
+    private final List<Duration> refetchTimes = new ArrayList<>();
+
     LimitLog(RingInspector ring, LoadLog load, FaultHistory faults) {
         this.faults = faults;
         this.ring = ring;
@@ -109,7 +113,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 new Period(inbound.period().from(), now),
                 result.bytesReceived(),
                 result.bytesSent(),
-                result.retries()));
+                result.retries(),
+                result.retriesRequested()));
     }
 
     @Override
@@ -132,6 +137,11 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             lastWaitIndexes.put(flow, creditWaits.size());
             creditWaits.add(new CreditWait(flow.from(), period, period.seconds()));
         }
+    }
+
+    @Override
+    public void beforeRefetch(NodeId node, TableId table) {
+        refetchTimes.add(ring.now());
     }
 
     /** Returns an unmodifiable view of the waits of all senders for credit. */
@@ -204,6 +214,13 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 .request(Request.class)
                 .map(request -> request.fixedDelay(ring.settings().operations()))
                 .orElse(Duration.ZERO);
+        for (var refetch : refetchTimes) {
+            boolean isDuring = refetch.compareTo(operation.startedAt()) >= 0
+                    && refetch.compareTo(operation.endedAt().orElse(refetch)) <= 0;
+            if (isDuring && operation.hasRequestType(Repair.class)) {
+                fixedDelay = fixedDelay.plus(ring.settings().operations().batchlogTimeout());
+            }
+        }
         var waitTime = Collections.min(List.of(fixedDelay, time));
         return List.of(
                 Limit.of(delayKindOf(operation, fixedDelay), operation.node()).withTime(waitTime),

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  *     time of the event if there were none
  * @param unsyncedSince the time from which stored writes need not have been fsynced at a {@link Kind#POWER_LOSS}: 1.5
  *     periods before it, or before the faults that held up the fsync
- * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed
+ * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed, or a {@link Kind#REFETCH} has emptied
  * @param lostPaxosState the keys whose Paxos state a {@link Kind#POWER_LOSS} has changed
  * @param lostHints the hints that were in the hints table before the event, and not after it
  * @param keptHints the hints that were in the hints table after the event
@@ -47,7 +47,9 @@ public record Loss(
         POWER_LOSS,
 
         /** The disk was replaced with an empty one. */
-        DISK_LOSS
+        DISK_LOSS,
+        /** A repair set aside all SSTables of a corrupt table. */
+        REFETCH
     }
 
     /**
@@ -70,6 +72,11 @@ public record Loss(
         return copy != null && copy.hasLost(hasWrite);
     }
 
+    /** Returns whether the event has taken the node's whole copy of a partition. */
+    public boolean hasEmptied(PartitionId partition) {
+        return kind == Kind.DISK_LOSS || (kind == Kind.REFETCH && copies.containsKey(partition));
+    }
+
     /** Describes the event: {@code n2 lost power at 1m5s}. */
     @Override
     public String toString() {
@@ -77,6 +84,7 @@ public record Loss(
             case STOP -> " stopped";
             case POWER_LOSS -> " lost power";
             case DISK_LOSS -> " lost its disk";
+            case REFETCH -> " set aside a corrupt table";
         };
         return node + event + " at " + Amounts.timestamp(at);
     }

@@ -4,6 +4,7 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
+import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeData;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.process.NodeInspector;
@@ -59,6 +60,14 @@ public final class LossHistory {
                 .filter(loss -> loss.node().equals(node) && loss.kind() == kind)
                 .filter(loss -> loss.at().compareTo(since) >= 0)
                 .toList();
+    }
+
+    /** Returns the first event at or after a time that took a node's whole copy of a partition. */
+    public Optional<Loss> findEmptying(NodeId node, PartitionId partition, Duration since) {
+        return losses.stream()
+                .filter(loss ->
+                        loss.node().equals(node) && loss.at().compareTo(since) >= 0 && loss.hasEmptied(partition))
+                .findFirst();
     }
 
     /** Returns the last time at which a node lost a disk with batchlog entries. */
@@ -131,6 +140,18 @@ public final class LossHistory {
                 /* lostPaxosState= */ new TreeSet<>(),
                 /* lostHints= */ hints,
                 /* keptHints= */ List.of()));
+    }
+
+    /** Records that a node loses its copies of the partitions that clients have written to a table. */
+    void beforeRefetch(NodeId node, TableId table) {
+        var copies = new TreeMap<PartitionId, Loss.Copy>();
+        for (var partition : partitions) {
+            if (partition.table().withoutIncarnation().equals(table.withoutIncarnation())) {
+                copies.put(partition, new Loss.Copy(Optional.empty(), Optional.empty(), /* isOnAllOthers= */ false));
+            }
+        }
+        var now = ring.now();
+        losses.add(new Loss(node, Loss.Kind.REFETCH, now, now, now, copies, new TreeSet<>(), List.of(), List.of()));
     }
 
     private void recordLoss(

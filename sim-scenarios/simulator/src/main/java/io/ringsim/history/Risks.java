@@ -202,17 +202,17 @@ public final class Risks {
         var warnings = new ArrayList<Warning>();
         for (var session : operation.outcome().map(Operation.Outcome::sessions).orElse(List.of())) {
             if (session.cause() == RangeStreamer.FailureCause.NO_SPACE) {
-                warnings.add(ofNoSpace(operation, session.peer(), ring));
+                warnings.add(ofNoSpace(operation, session.atFault().get(0), ring));
             }
         }
         return warnings;
     }
 
-    /** Returns the warning for a session whose receiver ran out of space: the peer if it was sent data, otherwise the node. */
-    private static Warning ofNoSpace(TrackedOperation operation, NodeId peer, RingInspector ring) {
-        long bytesToPeer = operation.progress().totalBytesTo(peer);
+    /** Returns the warning for a node that ran out of space during a stream session. */
+    private static Warning ofNoSpace(TrackedOperation operation, NodeId full, RingInspector ring) {
+        long bytesToPeer = operation.progress().totalBytesTo(full);
         long neededBytes = bytesToPeer > 0 ? bytesToPeer : operation.progress().totalBytes();
-        var receiver = ring.node(bytesToPeer > 0 ? peer : operation.node());
+        var receiver = ring.node(full);
         var message = receiver.id() + " has no room for the " + Amounts.bytes(neededBytes) + " that it must receive"
                 + receiver.capacity()
                         .map(bytes -> ", on a disk of " + Amounts.bytes(bytes))

@@ -69,7 +69,7 @@ public final class RunActivity {
                     sessions,
                     start.dead(),
                     /* limits= */ List.of(),
-                    /* refusal= */ Optional.empty());
+                    /* failure= */ Optional.empty());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.history;
 
 import io.ringsim.coordinator.PartitionId;
+import io.ringsim.data.TableId;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationKind.Effect;
@@ -196,5 +197,10 @@ public final class RunHistory implements RingObserver {
     @Override
     public void beforeDiskLoss(NodeInspector node) {
         losses.beforeDiskLoss(node);
+    }
+
+    @Override
+    public void beforeRefetch(NodeId node, TableId table) {
+        losses.beforeRefetch(node, table);
     }
 }

@@ -21,6 +21,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Step;
 import io.ringsim.spi.Membership;
+import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.Clients;
 import java.time.Duration;
@@ -434,12 +435,9 @@ public final class RunLog implements RingObserver {
             var reason = entry.operation().isDone()
                     ? run.reason()
                     : entry.operation().step();
-            var refusal = entry.operation()
-                    .outcome()
-                    .filter(Operation.Refused.class::isInstance)
-                    .map(Outcome::cause);
+            var failure = entry.operation().outcome().flatMap(FailedOperation::failureOf);
             runs.add(run.withAssessment(
-                    isExpected.test(entry, run.outcome()), reason, limits.limitsOf(entry.operation(), run), refusal));
+                    isExpected.test(entry, run.outcome()), reason, limits.limitsOf(entry.operation(), run), failure));
         }
         return runs;
     }

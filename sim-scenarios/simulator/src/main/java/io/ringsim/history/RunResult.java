@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.data.Amounts;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.DeclaredRequests;
 import io.ringsim.metric.Metric;
@@ -25,6 +26,7 @@ import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.verdict.Warning;
@@ -85,7 +87,9 @@ import org.immutables.value.Value;
     "expectations",
     "clients"
 })
-@JsonIgnoreProperties(value = "headline", allowGetters = true)
+@JsonIgnoreProperties(
+        value = {"headline", "remedy"},
+        allowGetters = true)
 @Value.Builder
 @CopyStyle
 public record RunResult(
@@ -246,7 +250,9 @@ public record RunResult(
     public String summary() {
         var details = headline().isEmpty()
                 ? reason
-                : failure.orElseThrow().describe(failedCheck().map(InvariantRun::name));
+                : failedOperation()
+                        .map(FailedOperation::toString)
+                        .orElseGet(() -> failure.orElseThrow().describe(Optional.empty()));
         var dataLoss = dataLoss();
         if (dataLoss.isEmpty()) {
             return details.isEmpty()
@@ -266,6 +272,19 @@ public record RunResult(
                 + lostWriteFailure
                         .map(violation -> "the first: " + violation.message())
                         .orElse(details);
+    }
+
+    /** Returns the operation whose outcome has failed the run, if any. */
+    public Optional<FailedOperation> failedOperation() {
+        return failure.flatMap(Violation::operation);
+    }
+
+    /** Returns the step or key that the scenario needs for the {@link #failedOperation} to complete, if that is known. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public Optional<String> remedy() {
+        boolean repairRestores = profile.equals(Optional.of(Profile.RINGSIM.toString()));
+        return failedOperation().flatMap(failed -> failed.remedy(repairRestores));
     }
 
     /** Returns the consequence of the highest-ranked serious warning. Failed requests count as such a warning. */
@@ -376,7 +395,7 @@ public record RunResult(
      * @param reason why the operation did not complete; for an unfinished operation, its last step
      * @param limits what the operation has spent its time on, the longest part first
      * @param dead the node that the operation replaces, unless that is {@code node} itself
-     * @param refusal the kind of the reason, if the operation was refused
+     * @param failure the cause and the nodes at fault, if the operation has ended without full success
      */
     public record OperationRun(
             String operation,
@@ -389,7 +408,7 @@ public record RunResult(
             List<SessionRun> sessions,
             Optional<NodeId> dead,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<Limit> limits,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Operation.Cause> refusal) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Operation.Failure> failure) {
         public OperationRun {
             sessions = List.copyOf(sessions);
             limits = List.copyOf(limits);
@@ -398,14 +417,14 @@ public record RunResult(
         /** Returns a copy that includes the earlier attempts. */
         public OperationRun withEarlierAttempts(Duration firstStart, List<SessionRun> allSessions) {
             return new OperationRun(
-                    operation, node, outcome, expected, reason, firstStart, ended, allSessions, dead, limits, refusal);
+                    operation, node, outcome, expected, reason, firstStart, ended, allSessions, dead, limits, failure);
         }
 
         /** Returns a copy with the components that the events alone do not determine. */
         OperationRun withAssessment(
-                boolean isExpected, String newReason, List<Limit> newLimits, Optional<Operation.Cause> cause) {
+                boolean isExpected, String newReason, List<Limit> newLimits, Optional<Operation.Failure> why) {
             return new OperationRun(
-                    operation, node, outcome, isExpected, newReason, started, ended, sessions, dead, newLimits, cause);
+                    operation, node, outcome, isExpected, newReason, started, ended, sessions, dead, newLimits, why);
         }
     }
 

@@ -162,7 +162,13 @@ final class StreamFlow {
 
     private Measurements.Session reportOf(NodeInspector end, long bytesReceived, long bytesSent) {
         return new Measurements.Session(
-                end.id(), isBetweenDatacenters(), period(), bytesReceived, bytesSent, /* retries= */ 0);
+                end.id(),
+                isBetweenDatacenters(),
+                period(),
+                bytesReceived,
+                bytesSent,
+                /* retries= */ 0,
+                /* retriesRequested= */ 0);
     }
 
     void onSenderEnded(long bytesSent) {

@@ -41,7 +41,13 @@ public record Measurements(
 
     /** One end's report of a stream session. An open one ends now. */
     public record Session(
-            NodeId node, boolean isBetweenDatacenters, Period period, long bytesReceived, long bytesSent, int retries) {
+            NodeId node,
+            boolean isBetweenDatacenters,
+            Period period,
+            long bytesReceived,
+            long bytesSent,
+            int retries,
+            int retriesRequested) {
         long bytesFromOtherDatacenter() {
             return isBetweenDatacenters ? bytesReceived : 0;
         }

@@ -23,7 +23,10 @@ public record SampleMean(long count, double mean, Optional<Double> ci95, double 
     private static double marginOfError(StatisticalSummary sample) {
         double count = (double) sample.getN();
         double criticalValue = new TDistribution(count - 1).inverseCumulativeProbability(UPPER_QUANTILE);
-        return criticalValue * sample.getStandardDeviation() / Math.sqrt(count);
+        // The deviation of equal values can be a rounding error.
+        return sample.getMin() == sample.getMax()
+                ? 0
+                : criticalValue * sample.getStandardDeviation() / Math.sqrt(count);
     }
 
     /** Formats the mean and its interval, followed by the count if only some of the runs have the metric. */

@@ -261,12 +261,13 @@ final class Scope {
 
     /**
      * Returns the number of file retries. It has no value if nothing was streamed, so that a bound on the retries
-     * cannot pass without checking anything.
+     * cannot pass without checking anything. Both ends of a session report a retry, so the total counts only the receivers.
      */
     Reading retries(String node) {
-        return run.sessions().isEmpty()
-                ? Reading.none("nothing was streamed")
-                : sumOverSessions(node, Measurements.Session::retries);
+        if (run.sessions().isEmpty()) {
+            return Reading.none("nothing was streamed");
+        }
+        return sumOverSessions(node, session -> node.isEmpty() ? session.retriesRequested() : session.retries());
     }
 
     Reading peak(Gauge gauge) {

@@ -1,5 +1,6 @@
 package io.ringsim.process;
 
+import io.ringsim.data.TableId;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Node;
@@ -70,6 +71,9 @@ public interface RingObserver {
 
     /** Called before the disk of a stopped node is replaced with an empty one. */
     default void beforeDiskLoss(NodeInspector node) {}
+
+    /** Called before a node sets aside all SSTables of a corrupt table, to fetch its rows from the other replicas. */
+    default void beforeRefetch(NodeId node, TableId table) {}
 
     /** Called when a sender gets the credit for which it has waited for the given time. */
     default void onCreditWait(Duration now, Pacer.Flow flow, Duration time) {}

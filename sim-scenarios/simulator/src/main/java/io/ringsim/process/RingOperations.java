@@ -179,9 +179,36 @@ final class RingOperations {
 
     void end(TrackedOperation operation, Outcome outcome) {
         if (unfinished.remove(operation) != null) {
-            operation.end(outcome, ring.now());
+            operation.end(withKnownCause(outcome, operation.startedAt()), ring.now());
             operation.evictedNode().flatMap(ring::find).ifPresent(RunningNode::markEvicted);
         }
+    }
+
+    private Outcome withKnownCause(Outcome outcome, Duration start) {
+        if (outcome instanceof Operation.Failed failed) {
+            return new Operation.Failed(withKnownCause(failed.why(), start), failed.sessions());
+        }
+        return outcome instanceof Operation.Refused refused
+                ? new Operation.Refused(withKnownCause(refused.why(), start))
+                : outcome;
+    }
+
+    /** Tells a dead peer from a broken link, which the node that reports the failure cannot do. */
+    private Operation.Failure withKnownCause(Operation.Failure failure, Duration start) {
+        var ends = failure.nodes();
+        boolean isSilence =
+                failure.cause() == Operation.Cause.NODE_DOWN || failure.cause() == Operation.Cause.UNREACHABLE;
+        if (!isSilence || ends.size() < 2) {
+            return failure;
+        }
+        var down = ends.stream()
+                .filter(end ->
+                        ring.find(end).map(node -> node.wasDownSince(start)).orElse(true))
+                .toList();
+        // A failure with more than two ends lists their common end first.
+        return down.size() >= ends.size() - 1 || down.contains(ends.get(0))
+                ? new Operation.Failure(Operation.Cause.NODE_DOWN, down, failure.reason())
+                : new Operation.Failure(Operation.Cause.UNREACHABLE, ends, failure.reason());
     }
 
     /** Fails the matching operations of all nodes in a process that has ended. */
@@ -190,7 +217,11 @@ final class RingOperations {
             for (var operation : unfinished()) {
                 if (node.equals(unfinished.get(operation)) && filter.test(operation)) {
                     operation.markInterrupted();
-                    end(operation, new Operation.Failed(node + " " + reason, List.of()));
+                    end(
+                            operation,
+                            new Operation.Failed(
+                                    Operation.Failure.of(Operation.Cause.NODE_DOWN, node + " " + reason, node.id()),
+                                    List.of()));
                 }
             }
         }

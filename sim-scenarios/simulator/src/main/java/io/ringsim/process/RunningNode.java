@@ -89,6 +89,10 @@ public final class RunningNode implements NodeInspector {
     private Optional<Duration> lastDiskLoss = Optional.empty();
     private Duration clockAhead = Duration.ZERO;
     private Optional<Duration> clockSetAt = Optional.empty();
+
+    /** When the node was last restarted or resumed. */
+    private Optional<Duration> lastRecovery = Optional.empty();
+
     private Optional<Boolean> resetBootstrapProgress = Optional.empty();
     private boolean isRestartPending;
 
@@ -285,6 +289,7 @@ public final class RunningNode implements NodeInspector {
         if (resumeAction != null) {
             resumeAction.run();
             setResumeAction(null);
+            lastRecovery = Optional.of(ring.now());
         }
     }
 
@@ -488,6 +493,12 @@ public final class RunningNode implements NodeInspector {
         ring.beforeWork(this);
         if (command instanceof Maintenance.SetAside setAside) {
             oldCopies.add(ring.now(), setAside);
+        } else if (command instanceof Maintenance.Refetch refetch
+                && refetch.phase() == Maintenance.Refetch.Phase.BEGIN) {
+            var table = refetch.table().orElseThrow().id();
+            if (disk instanceof RowsNodeDisk rows && rows.isQuarantined(table)) {
+                ring.beforeRefetch(id, table);
+            }
         }
     }
 
@@ -622,8 +633,19 @@ public final class RunningNode implements NodeInspector {
         }
     }
 
+    /** Returns whether the node has been stopped, paused or without its data at any time since the given one. */
+    boolean wasDownSince(Duration time) {
+        return !isRunning()
+                || isPaused()
+                || hasLostDisk
+                || lastRecovery.filter(at -> at.compareTo(time) > 0).isPresent();
+    }
+
     void onStarted(ActorRef<Node.Command> actor) {
         process = actor;
+        if (incarnation.number > 1) {
+            lastRecovery = Optional.of(ring.now());
+        }
         ring.deployment().setClock(this);
         ring.onNodeStarted(this);
         ring.onProcessChanged(this);

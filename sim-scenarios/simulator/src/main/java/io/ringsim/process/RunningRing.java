@@ -298,6 +298,10 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         return processes.nodeOf(actor);
     }
 
+    void beforeRefetch(NodeId node, TableId table) {
+        listeners.forEach(listener -> listener.beforeRefetch(node, table));
+    }
+
     /** Creates an empty disk for a new node, or for one that loses its disk, and notifies the observers. */
     NodeDisk createEmptyDisk(NodeId id, Location location) {
         if (nodes.containsKey(id)) {

@@ -38,7 +38,7 @@ public final class Answer {
     /**
      * The number of lines that the full form aims for. The lines on limits are cut to fit, but at least one is kept.
      */
-    private static final int LINES_MAX = 9;
+    private static final int LINES_MAX = 10;
 
     /** The number of reasons that the "Timeline" line gives for deviations from the timeline. */
     private static final int DEVIATION_REASONS_MAX = 3;
@@ -70,6 +70,13 @@ public final class Answer {
         return lines;
     }
 
+    /** Returns the brief form for the top of a page, which has no room for the line on streaming. */
+    static List<Line> headerLinesOf(RunResult run) {
+        var lines = briefLinesOf(run);
+        new Answer(run).streamingLine().ifPresent(lines::remove);
+        return lines;
+    }
+
     private static Optional<String> describeUncheckedInvariants(RunResult run) {
         if (run.invariants().isEmpty() && run.isPartial()) {
             return Optional.of("all invariants");
@@ -87,6 +94,7 @@ public final class Answer {
         var lines = new ArrayList<Line>();
         String dataMoved = metrics.value("streamed") > 0 ? "; " + metrics.format("streamed") + " moved" : "";
         lines.add(Line.info("Duration", OperationText.describeDuration(run) + dataMoved));
+        streamingLine().ifPresent(lines::add);
         OperationLimits.slowestOperation(run).ifPresent(slowest -> lines.add(OperationLimits.briefLine(slowest, run)));
 
         Line riskLine = RiskLine.of(run);
@@ -116,7 +124,7 @@ public final class Answer {
         var lines = new ArrayList<Line>();
         lines.add(Line.info("Duration", OperationText.describeDuration(run)));
         var unfinished = run.operations().stream()
-                .filter(operation -> !OperationText.isCompleted(operation))
+                .filter(operation -> !OperationText.isCompleted(operation) && !OperationText.isReported(operation, run))
                 .toList();
         if (!unfinished.isEmpty()) {
             lines.add(Line.warning("Not completed", OperationText.describeUnfinished(unfinished, run)));
@@ -124,7 +132,31 @@ public final class Answer {
         if (metrics.value("streamed") > 0) {
             lines.add(Line.info("Data moved", describeDataMoved()));
         }
+        streamingLine().ifPresent(lines::add);
         return lines;
+    }
+
+    /** Returns the line on the stream sessions of the operations, or empty if they had none. */
+    private Optional<Line> streamingLine() {
+        var sessions = run.operations().stream()
+                .flatMap(operation -> operation.sessions().stream())
+                .toList();
+        if (sessions.isEmpty() || run.metrics().isEmpty()) {
+            return Optional.empty();
+        }
+
+        long failed = sessions.stream()
+                .filter(session -> !session.failure().isEmpty())
+                .count();
+        long files = sessions.stream()
+                .mapToLong(session -> session.filesSent() + session.filesReceived())
+                .sum();
+        long retries = Math.round(metrics.value("file_retries"));
+        return Optional.of(Line.info(
+                "Streaming",
+                Amounts.count(sessions.size(), "session") + (failed > 0 ? " (" + failed + " failed)" : "")
+                        + ", " + Amounts.count(files, "file") + ", " + retries + (retries == 1 ? " retry" : " retries")
+                        + "; senders waited " + metrics.format("credit_wait") + " for receivers"));
     }
 
     /** Returns the lines on how the run affected disks, replicas and clients. */
@@ -165,12 +197,6 @@ public final class Answer {
                 + receiver.node() + " (" + Amounts.bytes(receiver.bytesIn()) + ")");
         if (metrics.value("streamed_between_dcs") > 0) {
             text.add(metrics.format("streamed_between_dcs") + " between datacenters");
-        }
-        if (metrics.value("file_retries") > 0) {
-            text.add(Amounts.count(Math.round(metrics.value("file_retries")), "file") + " sent again");
-        }
-        if (metrics.value("credit_wait") >= 1) {
-            text.add("senders waited " + metrics.format("credit_wait") + " in all for credit");
         }
         return text.toString();
     }

@@ -37,7 +37,7 @@ final class Headline {
         return header.add(summary)
                 .add(keyFacts(stored))
                 .add(element("div", "glance").add(overviewTables(run)))
-                .add(answerList(Answer.briefLinesOf(run), OtherWarnings.of(run)));
+                .add(answerList(Answer.headerLinesOf(run), OtherWarnings.of(run)));
     }
 
     private static Element verdictPanel(String cssClass, String sign, String title) {

@@ -1,11 +1,13 @@
 package io.ringsim.report;
 
+import io.ringsim.check.expectation.OperationEnds;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.history.RunText;
 import io.ringsim.metric.Period;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.verdict.FailedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +44,8 @@ final class OperationText {
                 .anyMatch(later -> isCompleted(later) && later.started().compareTo(first.ended()) >= 0);
         return title(List.of(first)) + " " + RunJson.lowerCaseName(first.outcome()) + " after "
                 + Amounts.duration(durationOf(first))
-                + ": " + first.reason()
+                + ": "
+                + first.failure().map(FailedOperation::describe).orElse(first.reason())
                 + (unfinished.size() > 1
                         ? " (and " + (unfinished.size() - 1) + " more, " + busyTime(unfinished) + " in all)"
                         : "")
@@ -57,6 +60,18 @@ final class OperationText {
         return (ofKind.size() == 1 ? "" : ofKind.size() + " x ")
                 + first.operation()
                 + (isOfOneNode ? " " + first.node() : "");
+    }
+
+    /** Returns whether the headline or a passed expectation already says how the operation has ended. */
+    static boolean isReported(OperationRun operation, RunResult run) {
+        var title = OperationEnds.title(operation.operation(), operation.node(), operation.outcome());
+        return run.expectations().stream()
+                        .anyMatch(expectation ->
+                                expectation.passed() && expectation.name().startsWith(title))
+                || run.failedOperation()
+                        .filter(failed -> failed.operation().equals(operation.operation())
+                                && failed.node().equals(operation.node()))
+                        .isPresent();
     }
 
     static boolean isCompleted(OperationRun operation) {

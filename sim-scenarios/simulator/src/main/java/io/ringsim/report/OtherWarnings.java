@@ -1,6 +1,7 @@
 package io.ringsim.report;
 
 import io.ringsim.history.RunResult;
+import io.ringsim.operation.Operation;
 import io.ringsim.verdict.Warning;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,11 @@ public final class OtherWarnings {
         return run.warnings().stream()
                 .filter(warning -> switch (warning.kind()) {
                     case LOST_WRITES, MINORITY_WRITES, FULL_DISK, IDLE_PLUGIN -> false;
+                    case NO_SPACE ->
+                        run.failedOperation()
+                                .filter(failed -> failed.failure().cause() == Operation.Cause.DISK_FULL
+                                        && failed.failure().nodes().containsAll(warning.nodes()))
+                                .isEmpty();
                     case FAILED_REQUESTS -> run.worstMinute().isEmpty();
                     case OVERLOAD -> !shownResource.equals(Optional.of(warning.subject()));
                     default -> true;

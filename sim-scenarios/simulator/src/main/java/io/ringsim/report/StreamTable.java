@@ -13,7 +13,7 @@ import java.util.Locale;
  * The stream sessions of a run, for the report and {@code streams.csv}. The file has the column names of Cassandra's
  * {@code system_views.streaming} where they apply, and milliseconds of virtual time.
  */
-final class StreamTable {
+public final class StreamTable {
     private static final int ROWS_MAX = 100;
 
     private record Row(String id, OperationRun operation, SessionRun session) {
@@ -27,6 +27,18 @@ final class StreamTable {
     static Element html(RunResult run) {
         var table = table(run);
         return HtmlTable.ofFirstRows(ROWS_MAX, table.rows().size(), "session", "streams.csv", table);
+    }
+
+    /** Returns the sessions with their outcomes, and with the names by which {@code ringsim trace} selects them. */
+    public static DataTable<?> overview(RunResult run) {
+        return DataTable.of(rows(run))
+                .text("Session", Row::id)
+                .text("Operation", row -> row.operation.operation() + " " + row.operation.node())
+                .text("Ends", row -> row.session.node() + " with " + row.session.peer())
+                .duration("Started", row -> row.session.started())
+                .count("Files", row -> row.session.filesReceived() + row.session.filesSent())
+                .count("Retries", row -> row.session.retries())
+                .text("Outcome", row -> row.session.state());
     }
 
     static String csv(RunResult run) {

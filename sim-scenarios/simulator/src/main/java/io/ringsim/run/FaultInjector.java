@@ -17,8 +17,10 @@ import io.ringsim.sim.FaultPlugin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -89,6 +91,8 @@ final class FaultInjector implements InjectionContext {
     private final FaultHistory history;
     private final Consumer<FaultPlugin> pluginRunner;
     private final List<ActiveFault> active = new ArrayList<>();
+    private final List<Runnable> finalReports = new ArrayList<>();
+    private final IdentityHashMap<FaultHistory.Period, Fault> pendingFaults = new IdentityHashMap<>();
     private Duration lastChange = Duration.ZERO;
 
     /**
@@ -97,6 +101,10 @@ final class FaultInjector implements InjectionContext {
      */
     private StepFaults currentStep = new StepFaults();
 
+    /** The stops and starts of nodes with which the simulated operator prepares retries. */
+    private final StepFaults operatorStep = new StepFaults();
+
+    private Duration lastScenarioChange = Duration.ZERO;
     private int pluginFaultCount;
     private int pendingInjections;
 
@@ -138,7 +146,7 @@ final class FaultInjector implements InjectionContext {
         schedule.scheduleAt(ring.now().plus(delay), () -> {
             owner.pendingInjections--;
             pendingInjections--;
-            lastChange = ring.now();
+            recordChange(/* isByOperator= */ false);
             injectFor(owner, fault);
         });
     }
@@ -148,6 +156,18 @@ final class FaultInjector implements InjectionContext {
         var step = new StepFaults();
         injectFor(step, fault);
         return step;
+    }
+
+    /** Stops or starts a node for the simulated operator. */
+    void injectForOperator(Fault fault) {
+        injectFor(operatorStep, fault);
+    }
+
+    private void recordChange(boolean isByOperator) {
+        lastChange = ring.now();
+        if (!isByOperator) {
+            lastScenarioChange = lastChange;
+        }
     }
 
     private void injectFor(StepFaults step, Fault fault) {
@@ -198,7 +218,7 @@ final class FaultInjector implements InjectionContext {
         var injected = new ActiveFault(fault, start, history.recordStart(start, fault.linkSet(), fault.delay()), end);
         active.add(injected);
         currentStep.faults.add(injected);
-        lastChange = ring.now();
+        recordChange(operatorStep.faults.contains(injected));
         log.logFaultStart(start);
         duration.ifPresent(length -> endAfter(injected, length));
     }
@@ -234,10 +254,33 @@ final class FaultInjector implements InjectionContext {
 
     @Override
     public void recordInstant(Fault fault, String detail, Fault.Injection injection) {
+        recordEnded(fault, detail, injection);
+    }
+
+    @Override
+    public BooleanSupplier recordPending(Fault fault, String detail, String unmatched) {
+        var period = recordEnded(fault, detail, Fault.Injection.INSTANT);
+        pendingFaults.put(period, fault);
+        finalReports.add(() -> {
+            if (!period.hasMatched()) {
+                recordInstant(fault, unmatched, Fault.Injection.NO_MATCH);
+            }
+        });
+        return () -> {
+            boolean isPending = pendingFaults.containsKey(period);
+            if (isPending) {
+                history.recordMatch(period);
+            }
+            return isPending;
+        };
+    }
+
+    private FaultHistory.Period recordEnded(Fault fault, String detail, Fault.Injection injection) {
         var impact = injection == Fault.Injection.INSTANT ? fault.impact() : Impact.NONE;
         var start = new FaultStarted(ring.now(), fault.name(), detail, fault.target(), impact, injection);
-        history.recordStart(start, fault.linkSet(), fault.delay());
+        var period = history.recordStart(start, fault.linkSet(), fault.delay());
         log.logFaultStart(start);
+        return period;
     }
 
     @Override
@@ -245,6 +288,7 @@ final class FaultInjector implements InjectionContext {
         var matching =
                 active.stream().filter(injected -> filter.test(injected.fault)).toList();
         matching.forEach(this::end);
+        pendingFaults.values().removeIf(filter);
         return !matching.isEmpty();
     }
 
@@ -263,7 +307,7 @@ final class FaultInjector implements InjectionContext {
             injected.actualEnd = Optional.of(ring.now());
             history.recordCleared(injected.period);
             injected.clearAction.run();
-            lastChange = ring.now();
+            recordChange(operatorStep.faults.contains(injected));
             log.logFaultEnd(ring.now(), injected.start);
         }
     }
@@ -323,12 +367,19 @@ final class FaultInjector implements InjectionContext {
         return lastChange;
     }
 
+    /** Like {@link #lastChange}, but without the faults of {@link #injectForOperator}. */
+    Duration lastScenarioChange() {
+        return lastScenarioChange;
+    }
+
     /**
      * Logs the end of the faults that are still active when the run ends. Only the faults that report at their end are
      * actually cleared.
      */
     void close() {
         endFaults(Fault::reportsAtEnd);
+        finalReports.forEach(Runnable::run);
+        finalReports.clear();
         for (var injected : active) {
             history.recordCleared(injected.period);
             log.logFaultEnd(ring.now(), injected.start);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.expectation.OperationEnds;
+import io.ringsim.check.operation.HangDetector;
 import io.ringsim.check.operation.OperationOutcomes;
 import io.ringsim.history.RunLog;
 import io.ringsim.node.Node;
@@ -11,19 +12,24 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.process.RingObserver;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
+import io.ringsim.ring.Improvement;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Check;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -35,6 +41,43 @@ import java.util.function.Predicate;
  * repairs and removals that are needed afterwards.
  */
 final class OperationDriver implements RingObserver {
+    /** The attempts of a step that have not completed. */
+    private static final class FailedAttempts {
+        private int count;
+        private RunLog.RequestedOperation last;
+
+        /** The repairs that must end before the next attempt. */
+        private final List<TrackedOperation> repairs = new ArrayList<>();
+
+        /** Why the latest of these repairs found too few healthy replicas, if it did. */
+        private Optional<String> unrepairable = Optional.empty();
+
+        FailedAttempts(RunLog.RequestedOperation first) {
+            last = first;
+        }
+
+        void removeEndedRepairs() {
+            for (var repair : repairs) {
+                unrepairable = repair.outcome()
+                        .flatMap(Outcome::failure)
+                        .filter(failure -> failure.cause() == Operation.Cause.NO_HEALTHY_REPLICA
+                                || failure.cause() == Operation.Cause.NODE_DOWN)
+                        .map(Operation.Failure::reason);
+            }
+            repairs.removeIf(TrackedOperation::isDone);
+        }
+
+        Outcome lastOutcome() {
+            var outcome = last.operation().outcome().orElseThrow();
+            if (unrepairable.isEmpty() || outcome.cause() != Operation.Cause.CORRUPT_REPLICA) {
+                return outcome;
+            }
+            var corrupt = outcome.failure().orElseThrow().nodes();
+            var failure = new Operation.Failure(Operation.Cause.NO_HEALTHY_REPLICA, corrupt, unrepairable.get());
+            return new Operation.Failed(failure, outcome.sessions());
+        }
+    }
+
     private final RunningRing ring;
     private final Operator operator;
     private final RunSchedule schedule;
@@ -45,6 +88,16 @@ final class OperationDriver implements RingObserver {
     private final FaultInjector faults;
     private final FollowUps followUps;
     private final RetryPreparer preparer;
+    private final RetryLimit limit;
+
+    /** The failed attempts of each step with retries. */
+    private final IdentityHashMap<Step, FailedAttempts> failedAttempts = new IdentityHashMap<>();
+
+    /** The steps that the operator has given up. */
+    private final List<Step> abandonedSteps = new ArrayList<>();
+
+    /** The repairs of corrupt replicas. If one fails, the next attempt of the retried operation reports the corruption. */
+    private final Set<TrackedOperation> addedRepairs = new HashSet<>();
 
     /** The step of each operation that is retried until it completes. */
     private final IdentityHashMap<TrackedOperation, Step> stepsByRetriedOperation = new IdentityHashMap<>();
@@ -84,7 +137,8 @@ final class OperationDriver implements RingObserver {
             ExpectationChecker checker,
             SettlingTracker settling,
             InvariantChecks invariants,
-            FaultInjector faults) {
+            FaultInjector faults,
+            HangDetector hangs) {
         this.ring = ring;
         this.operator = operator;
         this.schedule = schedule;
@@ -93,11 +147,15 @@ final class OperationDriver implements RingObserver {
         this.settling = settling;
         this.invariants = invariants;
         this.faults = faults;
+        this.limit = new RetryLimit(ring, settling, hangs);
         this.followUps = new FollowUps(ring);
         this.preparer = new RetryPreparer(ring, log, faults, this::hasPendingDeadMember);
     }
 
-    /** Starts an attempt of a step's operation. A step with a retry interval ends only when an attempt has completed. */
+    /**
+     * Starts an attempt of a step's operation. A step with a retry interval ends when an attempt has completed, or
+     * when the operator {@linkplain RetryLimit gives up}.
+     */
     StepProgress start(Step step, OperatorAction action) {
         if (action instanceof OperatorAction.Resume resume) {
             var joiningNode = ring.find(resume.node())
@@ -197,7 +255,10 @@ final class OperationDriver implements RingObserver {
 
     private void checkOutcome(RunLog.RequestedOperation requested, Outcome outcome, Duration at) {
         boolean isExpected = isExpected(requested, Expectation.Outcome.of(outcome));
-        invariants.report(Check.OPERATIONS_COMPLETE, OperationOutcomes.check(requested, outcome, isExpected), at);
+        invariants.report(
+                Check.OPERATIONS_COMPLETE,
+                OperationOutcomes.check(requested, outcome, isExpected, /* attempts= */ 1),
+                at);
     }
 
     /**
@@ -208,11 +269,13 @@ final class OperationDriver implements RingObserver {
         scheduleNow(followUps.takeRemovals());
         if (preparer.mustWaitForDeadMember(action)) {
             preparer.maybeAbortAttempt(action);
-            retryLater(step, action);
+            postpone(step, action);
             return;
         }
-        if (wouldAbortRemoval(action)) {
-            retryLater(step, action);
+        var attempts = requireNonNull(failedAttempts.get(step));
+        attempts.removeEndedRepairs();
+        if (wouldAbortRemoval(action) || !attempts.repairs.isEmpty()) {
+            postpone(step, action);
             return;
         }
         settling.removePendingRetry(step);
@@ -256,6 +319,69 @@ final class OperationDriver implements RingObserver {
         return hasJoined && ring.deployment().joinsAutomatically();
     }
 
+    /**
+     * Skips an attempt. While the step that it waits for is between two attempts, the step keeps waiting, so that the run
+     * reports the failure of that step first.
+     */
+    private void postpone(Step step, OperatorAction action) {
+        boolean awaitsRetry = preparer.mustWaitForDeadMember(action)
+                && settling.hasPendingRetry(other -> RetryPreparer.targetsDeadMember((OperatorAction) other.action()));
+        if (!awaitsRetry && limit.isReached(ring.now())) {
+            giveUp(step);
+        } else {
+            retryLater(step, action);
+        }
+    }
+
+    /** Ends a step with the outcome of its last attempt. */
+    private void giveUp(Step step) {
+        var attempts = requireNonNull(failedAttempts.get(step));
+        var outcome = attempts.lastOutcome();
+        var requested = awaitedJoins.getOrDefault(attempts.last.operation(), attempts.last);
+        boolean isExpected = checker.isExpected(requested, Expectation.Outcome.of(outcome));
+        invariants.report(
+                Check.OPERATIONS_COMPLETE, OperationOutcomes.check(requested, outcome, isExpected, attempts.count));
+        settling.removePendingRetry(step);
+        abandonedSteps.add(step);
+        var now = Optional.of(ring.now());
+        latestAttempts.put(step, () -> now);
+    }
+
+    /** Repairs the replicas that an attempt has found corrupt, if a repair can restore them in this profile. */
+    private void maybeRepairCorruptReplicas(TrackedOperation attempt, List<TrackedOperation> repairs) {
+        var failure = attempt.outcome().flatMap(Outcome::failure).orElse(null);
+        boolean canRepair = ring.settings().operations().rules().has(Improvement.REFETCHES_CORRUPT_TABLES);
+        if (failure == null || failure.cause() != Operation.Cause.CORRUPT_REPLICA || !canRepair) {
+            return;
+        }
+        for (var node : failure.nodes()) {
+            boolean isRepair = attempt.request(Repair.class)
+                    .filter(repair -> !repair.options().isPreview())
+                    .isPresent();
+            if (isRepair && attempt.node().equals(node)) {
+                continue; // the next attempt is that repair
+            }
+            var action = new OperatorAction.Requested(repairOf(node));
+            log.logAddedStep(action.name(), node, "the retried " + attempt + " found a corrupt SSTable");
+            var added = begin(action);
+            addedRepairs.add(added);
+            repairs.add(added);
+        }
+    }
+
+    /** Returns a repair that leaves out the members that are down, because it would otherwise be refused. */
+    private Repair repairOf(NodeId node) {
+        var members = checker.members().stream()
+                .flatMap(tokenRing -> tokenRing.nodes().stream())
+                .toList();
+        var running = members.stream()
+                .filter(member -> ring.node(member).isRunning())
+                .map(NodeId::value)
+                .toArray(String[]::new);
+        var repair = Repair.of(node.value());
+        return running.length < members.size() && members.contains(node) ? repair.withHosts(running) : repair;
+    }
+
     private void retryLater(Step step, OperatorAction action) {
         schedule.scheduleAt(ring.now().plus(step.retry().orElseThrow()), () -> maybeRetry(step, action));
     }
@@ -263,7 +389,7 @@ final class OperationDriver implements RingObserver {
     /** Returns whether a dead member still has to be replaced or removed. */
     private boolean hasPendingDeadMember() {
         return latestAttempts.keySet().stream()
-                .filter(step -> step.retry().isPresent())
+                .filter(step -> step.retry().isPresent() && !abandonedSteps.contains(step))
                 .map(step -> (OperatorAction) step.action())
                 .filter(action -> RetryPreparer.targetsDeadMember(action) && !isCompletedReplacement(action))
                 .anyMatch(action -> !operator.isGoalReached(action, checker.members()));
@@ -285,8 +411,12 @@ final class OperationDriver implements RingObserver {
         return scheduleNow(followUps.takeRemovals()) || scheduleNow(followUps.takeFinalRepairs());
     }
 
-    /** Schedules the steps for the current instant, and returns whether there were any. */
-    private boolean scheduleNow(List<FollowUps.Added> steps) {
+    /** Schedules the steps for the current instant, except operations that were given up. Returns whether there were any. */
+    private boolean scheduleNow(List<FollowUps.Added> followUpSteps) {
+        var steps = followUpSteps.stream()
+                .filter(added -> abandonedSteps.stream()
+                        .noneMatch(step -> step.action().equals(added.step().action())))
+                .toList();
         steps.forEach(added -> schedule.scheduleAt(ring.now(), () -> startExtraStep(added.step(), added.reason())));
         return !steps.isEmpty();
     }
@@ -323,16 +453,38 @@ final class OperationDriver implements RingObserver {
         ring.steadyState().end();
         log.logOperationEnd(ring.now(), requested, outcome);
         maybeScheduleRepairsAfter(operation);
+        limit.onEnded(operation);
 
         if (needsRetry(requested, outcome)) {
-            var step = requireNonNull(stepsByRetriedOperation.get(operation));
-            var action = (OperatorAction) step.action();
-            settling.addPendingRetry(step, requested.name() + " " + operation.node() + ": " + outcome.reason());
-            preparer.maybeAbortAttempt(action);
-            retryLater(step, action);
+            retryOrGiveUp(requested, outcome);
         } else if (!deferredOperations.contains(requested)) {
             checkOutcome(awaitedJoins.getOrDefault(operation, requested), outcome, ring.now());
         }
+    }
+
+    private void retryOrGiveUp(RunLog.RequestedOperation requested, Outcome outcome) {
+        var operation = requested.operation();
+        var step = requireNonNull(stepsByRetriedOperation.get(operation));
+        var attempts = failedAttempts.computeIfAbsent(step, any -> new FailedAttempts(requested));
+        attempts.count++;
+        attempts.last = requested;
+        if (limit.isReached(operation.startedAt())) {
+            giveUp(step);
+            return;
+        }
+        var action = (OperatorAction) step.action();
+        settling.addPendingRetry(step, requested.name() + " " + operation.node() + ": " + outcome.reason());
+        preparer.maybeAbortAttempt(action);
+        maybeRepairCorruptReplicas(operation, attempts.repairs);
+        retryLater(step, action);
+    }
+
+    private boolean wasGivenUpAfter(TrackedOperation attempt) {
+        return abandonedSteps.stream()
+                .anyMatch(step -> requireNonNull(failedAttempts.get(step))
+                        .last
+                        .operation()
+                        .equals(attempt));
     }
 
     private boolean needsRetry(RunLog.RequestedOperation requested, Outcome outcome) {
@@ -346,8 +498,10 @@ final class OperationDriver implements RingObserver {
     boolean isExpected(RunLog.RequestedOperation requested, Expectation.Outcome outcome) {
         var operation = requested.operation();
         boolean willBeRetried =
-                operation.outcome().filter(end -> needsRetry(requested, end)).isPresent();
-        boolean isOutsideTimeline = operation.isAutomatic() && !awaitedJoins.containsKey(operation);
+                operation.outcome().filter(end -> needsRetry(requested, end)).isPresent()
+                        && !wasGivenUpAfter(operation);
+        boolean isOutsideTimeline =
+                (operation.isAutomatic() && !awaitedJoins.containsKey(operation)) || addedRepairs.contains(operation);
         return willBeRetried
                 || isOutsideTimeline
                 || handledOperations.contains(requested)

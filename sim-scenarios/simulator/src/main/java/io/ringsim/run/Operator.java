@@ -3,6 +3,7 @@ package io.ringsim.run;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Failures;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
@@ -72,7 +73,7 @@ final class Operator {
             return replace(replace, existingNode);
         }
         if (existingNode.isPresent() && !existingNode.get().isRunning()) {
-            return refuse(action, Cause.NODE_DOWN, Refusal.down(action.node()).reason());
+            return refuseAsDown(action, action.node());
         }
         if (existingNode.isEmpty() && !(action instanceof OperatorAction.Bootstrap)) {
             return refuse(action, Cause.NOT_A_MEMBER, "node " + action.node() + " does not exist yet");
@@ -199,9 +200,7 @@ final class Operator {
         }
         var node = existingNode.orElseGet(() -> ring.add(
                 replace.node(), replace.location(), ring.node(replace.dead()).tokens()));
-        return node.isRunning()
-                ? node.replace(replace.dead().value())
-                : refuse(replace, Cause.NODE_DOWN, Refusal.down(node.id()).reason());
+        return node.isRunning() ? node.replace(replace.dead().value()) : refuseAsDown(replace, node.id());
     }
 
     private TrackedOperation requestFromPeer(OperatorAction.Requested requested) {
@@ -211,11 +210,11 @@ final class Operator {
         if (coordinator.isPresent() && coordinator.get().isRunning()) {
             return coordinator.get().operate(requested.request());
         }
-        String reason = requested
+        return requested
                 .by()
-                .map(node -> Refusal.down(node).reason())
-                .orElse("no other member is available to coordinate the operation");
-        return refuse(requested, Cause.NODE_DOWN, reason);
+                .map(node -> refuseAsDown(requested, node))
+                .orElseGet(() ->
+                        refuse(requested, Cause.NODE_DOWN, "no other member is available to coordinate the operation"));
     }
 
     /** Forces the removal on the node that coordinates it. The original removal operation reports the outcome. */
@@ -295,6 +294,11 @@ final class Operator {
 
     private static Optional<TrackedOperation> unfinishedOperationOf(RunningNode node) {
         return node.operation().filter(operation -> !operation.isDone());
+    }
+
+    private TrackedOperation refuseAsDown(OperatorAction action, NodeId down) {
+        var refusal = new Operation.Refused(Failures.ofRefusal(Refusal.down(down), down));
+        return TrackedOperation.refused(action.name(), action.node(), ring, refusal);
     }
 
     private TrackedOperation refuse(OperatorAction action, Cause cause, String reason) {

@@ -69,6 +69,11 @@ final class ResultCollector {
                 var remedy = "add the step { do: replace, dead: " + node.id() + " }";
                 warnings.add(Warning.of(WarningKind.EMPTY_DISK, message, remedy, node.id()));
             }
+            if (node.isRunning() && node.isPresent() && node.disk().damage().isPresent()) {
+                var message = node + " ends with a corrupt table, and answers no read of it";
+                warnings.add(Warning.of(
+                        WarningKind.CORRUPT_TABLE, message, "repair all its ranges, or replace it", node.id()));
+            }
         }
         for (var idle : PluginChecks.findIdlePlugins(parts.scenario())) {
             warnings.add(Warning.of(WarningKind.IDLE_PLUGIN, idle.what(), idle.remedy())

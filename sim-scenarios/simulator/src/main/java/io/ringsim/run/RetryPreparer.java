@@ -149,16 +149,16 @@ final class RetryPreparer {
     /** Restarts a node with a value for {@code cassandra.reset_bootstrap_progress}. */
     void restart(RunningNode node, boolean resetProgress) {
         if (node.isRunning()) {
-            new Crash(Crash.Kind.KILL, List.of(node.id()), Optional.empty()).inject(faults);
+            faults.injectForOperator(new Crash(Crash.Kind.KILL, List.of(node.id()), Optional.empty()));
         }
         node.setResetBootstrapProgress(resetProgress);
-        new Start(node.id()).inject(faults);
+        faults.injectForOperator(new Start(node.id()));
     }
 
     /** Stops or starts a process, as an operator would before a retry. */
     private void logAndInject(Fault fault, NodeId node) {
         log.logAddedStep(fault.name(), node, "the failed operation cannot be retried otherwise");
-        fault.inject(faults);
+        faults.injectForOperator(fault);
     }
 
     /** Returns whether an action replaces or removes a dead member. */

@@ -128,7 +128,8 @@ final class RunParts {
         scenario.workloads().forEach(workload -> startClients(workload, joiningTokens));
         this.checker = new ExpectationChecker(this);
         var operator = new Operator(scenario, ring, initialRing.configuredTokens(scenario), this::newTokenAllocator);
-        this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
+        this.operations =
+                new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults, hangs);
         this.dispatcher = new StepDispatcher(this);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, dispatcher::start);
         subscribeObservers();

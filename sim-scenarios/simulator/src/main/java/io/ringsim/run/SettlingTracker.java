@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Tracks whether a ring has settled: since when it has been free of faults, and which activities are unfinished. */
 final class SettlingTracker {
@@ -67,6 +68,10 @@ final class SettlingTracker {
         retries.removeIf(retry -> retry.step().equals(step));
     }
 
+    boolean hasPendingRetry(Predicate<Step> filter) {
+        return retries.stream().map(PendingRetry::step).anyMatch(filter);
+    }
+
     /** Returns the time since which no fault has been active and no timed step pending, or empty if either still is. */
     Optional<Duration> faultFreeSince() {
         return pendingStepCount > 0 ? Optional.empty() : faults.faultFreeSince().map(this::notBeforeLastStep);
@@ -80,6 +85,11 @@ final class SettlingTracker {
         return pendingStepCount > 0 || faults.isAnyEndScheduled()
                 ? Optional.empty()
                 : Optional.of(notBeforeLastStep(faults.lastChange()));
+    }
+
+    /** Like {@link #undisturbedSince}, but ignores the restarts with which the simulated operator prepares a retry. */
+    Optional<Duration> lastScenarioChange() {
+        return undisturbedSince().map(any -> notBeforeLastStep(faults.lastScenarioChange()));
     }
 
     private Duration notBeforeLastStep(Duration time) {

@@ -19,9 +19,9 @@ public non-sealed interface Fault extends Step.Action {
         LASTING,
         /** The fault has no duration. */
         INSTANT,
-        /** The target did not exist, or was in no state to be affected. */
+        /** The target was in no state to be affected. */
         NO_TARGET,
-        /** A fault on a type of message has ended without matching one. */
+        /** The fault has met no node, message or file on which it could act. */
         NO_MATCH
     }
 

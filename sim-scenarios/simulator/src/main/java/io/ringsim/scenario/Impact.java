@@ -14,6 +14,8 @@ public enum Impact {
     DISK,
     /** Files of the nodes are damaged for the rest of the run. */
     FILES,
+    /** The next files that the nodes stream arrive corrupt, once each. */
+    SENT_FILES,
     /** All packets on the links are dropped. */
     PARTITION,
     /** All messages on the links are held back until the fault ends. */

@@ -7,6 +7,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.sim.FaultPlugin;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The context in which a built-in fault is injected: the running ring and the record of active faults. Not thread-safe. */
@@ -31,11 +32,11 @@ public interface InjectionContext {
      */
     void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end);
 
-    /** Returns the target node. If the node has not been added to the ring yet, records that fact and returns empty. */
+    /** Returns the target node. If the node has not been added to the ring yet, records a warning and returns empty. */
     default Optional<RunningNode> findTarget(Fault fault, NodeId node) {
         var target = ring().find(node);
         if (target.isEmpty()) {
-            recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_TARGET);
+            recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_MATCH);
         }
         return target;
     }
@@ -52,6 +53,14 @@ public interface InjectionContext {
 
     /** Records a fault that is instantaneous or had no effect. */
     void recordInstant(Fault fault, String detail, Fault.Injection injection);
+
+    /**
+     * Records a fault that has no duration, but acts only when it meets its object.
+     *
+     * @param unmatched the detail of the warning, in case the fault has not acted by the end of the run
+     * @return the action to run whenever the fault is about to act, which returns false if the fault has been healed
+     */
+    BooleanSupplier recordPending(Fault fault, String detail, String unmatched);
 
     /** Clears the active faults that match the predicate, and returns whether there were any. */
     boolean endFaults(Predicate<Fault> filter);

@@ -2,6 +2,7 @@ package io.ringsim.sweep;
 
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
@@ -155,7 +156,7 @@ final class SameFailure {
      */
     private static boolean hasSameCause(OperationRun before, OperationRun after) {
         return after.outcome() == Outcome.REFUSED
-                ? after.refusal().equals(before.refusal())
+                ? after.failure().map(Failure::cause).equals(before.failure().map(Failure::cause))
                 : failedPeers(before).containsAll(failedPeers(after));
     }
 

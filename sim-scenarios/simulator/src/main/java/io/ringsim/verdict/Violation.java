@@ -1,6 +1,7 @@
 package io.ringsim.verdict;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param epochs the metadata entries that the violation is about
  * @param location the place of the data in the ring, if {@code ringsim explain} can show its history
  * @param message the details for reports, which end with the location
+ * @param operation the operation that did not complete, if the violation is about one
  */
 public record Violation(
         ViolationKind kind,
@@ -31,8 +33,8 @@ public record Violation(
         List<String> keys,
         List<Long> epochs,
         Optional<DataLocation> location,
-        String message) {
-
+        String message,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<FailedOperation> operation) {
     public Violation {
         nodes = List.copyOf(nodes);
         requests = List.copyOf(requests);
@@ -54,7 +56,8 @@ public record Violation(
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                message);
+                message,
+                Optional.empty());
     }
 
     /** Returns the violation for the root cause of an exception. Its cause is the topmost RingSim stack frame. */
@@ -74,31 +77,37 @@ public record Violation(
     }
 
     public Violation withKind(ViolationKind newKind) {
-        return new Violation(newKind, subject, cause, nodes, requests, keys, epochs, location, message);
+        return new Violation(newKind, subject, cause, nodes, requests, keys, epochs, location, message, operation);
     }
 
     public Violation withSubject(String name) {
-        return new Violation(kind, name, cause, nodes, requests, keys, epochs, location, message);
+        return new Violation(kind, name, cause, nodes, requests, keys, epochs, location, message, operation);
     }
 
     public Violation withCause(String name) {
-        return new Violation(kind, subject, name, nodes, requests, keys, epochs, location, message);
+        return new Violation(kind, subject, name, nodes, requests, keys, epochs, location, message, operation);
     }
 
     public Violation withRequests(List<RequestRef> newRequests) {
-        return new Violation(kind, subject, cause, nodes, newRequests, keys, epochs, location, message);
+        return new Violation(kind, subject, cause, nodes, newRequests, keys, epochs, location, message, operation);
     }
 
     public Violation withKeys(List<String> newKeys) {
-        return new Violation(kind, subject, cause, nodes, requests, newKeys, epochs, location, message);
+        return new Violation(kind, subject, cause, nodes, requests, newKeys, epochs, location, message, operation);
     }
 
     public Violation withEpochs(Long... newEpochs) {
-        return new Violation(kind, subject, cause, nodes, requests, keys, List.of(newEpochs), location, message);
+        return new Violation(
+                kind, subject, cause, nodes, requests, keys, List.of(newEpochs), location, message, operation);
     }
 
     public Violation withMessage(String text) {
-        return new Violation(kind, subject, cause, nodes, requests, keys, epochs, location, text);
+        return new Violation(kind, subject, cause, nodes, requests, keys, epochs, location, text, operation);
+    }
+
+    public Violation withOperation(FailedOperation failed) {
+        return new Violation(
+                kind, subject, cause, nodes, requests, keys, epochs, location, message, Optional.of(failed));
     }
 
     /** Returns a copy whose message starts with the given text. */
@@ -110,7 +119,7 @@ public record Violation(
     public Violation withLocation(DataLocation data) {
         var key = data.key().stream().toList();
         return new Violation(
-                kind, subject, cause, nodes, requests, key, epochs, Optional.of(data), message + " " + data);
+                kind, subject, cause, nodes, requests, key, epochs, Optional.of(data), message + " " + data, operation);
     }
 
     /** Returns whether a protocol assertion has failed. The subject is then its name. */

@@ -50,6 +50,7 @@ public record Warning(
                     case MISSING_DATA, EMPTY_SOURCES -> "replicas lack data";
                     case MISSED_WRITES ->
                         nodes.size() == 1 ? nodes.get(0) + " needs a repair" : nodes.size() + " nodes need a repair";
+                    case CORRUPT_TABLE -> nodes.get(0) + " has a corrupt table";
                     case NO_SPACE, FULL_DISK -> "a disk is nearly full";
                     case UNCERTAIN_PEAK -> "a disk could exceed " + subject;
                     case OVERLOAD -> nodes.get(0) + " was overloaded";

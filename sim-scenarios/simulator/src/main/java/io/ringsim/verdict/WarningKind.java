@@ -9,6 +9,8 @@ public enum WarningKind {
     MISSING_DATA(Origin.CHANGE),
     /** A replica lacks background writes for which no hints exist. The severity is their bytes. */
     MISSED_WRITES(Origin.OUTAGE),
+    /** A node ends the run with a table that it cannot read. */
+    CORRUPT_TABLE(Origin.OUTAGE),
     EMPTY_SOURCES(Origin.CHANGE),
     /** The severity is the share of the attempts that failed. */
     FAILED_REQUESTS(Origin.OUTAGE),

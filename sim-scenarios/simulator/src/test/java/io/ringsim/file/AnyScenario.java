@@ -41,7 +41,7 @@ import io.ringsim.scenario.condition.Streams;
 import io.ringsim.scenario.fault.BandwidthLimit;
 import io.ringsim.scenario.fault.ClockSkew;
 import io.ringsim.scenario.fault.ConnectionReset;
-import io.ringsim.scenario.fault.CorruptTransfer;
+import io.ringsim.scenario.fault.CorruptFile;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.scenario.fault.Heal;
@@ -355,7 +355,7 @@ final class AnyScenario {
             case 2 -> new Crash(node, lasting);
             case 3 -> new Heal();
             case 4 -> messageFault(MessageFault.Kind.LOSS, links(), Optional.empty(), lasting);
-            case 5 -> new CorruptTransfer(node, 1 + random.nextInt(9));
+            case 5 -> new CorruptFile(node, 1 + random.nextInt(9));
             case 6 -> new SlowDisk(node, finite(), finite(), lasting);
             case 7 -> new DiskFull(node, lasting);
             case 11 -> new Crash(List.copyOf(nodes), lasting);

@@ -164,7 +164,7 @@ class RowsRingTest {
     void corruptFilesFailTheirSessionsAndQuarantineTheTable(long seed) {
         try (var ring = ring(seed)) {
             var names = List.of("n1", "n2", "n3", "n4", "n5");
-            names.forEach(name -> ring.node(name).disk().corruptFiles(3));
+            names.forEach(name -> ring.node(name).disk().corruptSSTables(3));
 
             var joining = Rings.add(ring, "n6").bootstrap();
             ring.runUntil(joining::isDone, HOURS);

@@ -54,6 +54,17 @@ class StreamLedgerTest {
         return new RangeStreamer.SessionEnded(
                 "plan",
                 new RangeStreamer.SessionResult(
-                        peer, true, "", RangeStreamer.FailureCause.NONE, 0, 0, sent, received, 0, List.of()));
+                        peer,
+                        true,
+                        "",
+                        RangeStreamer.FailureCause.NONE,
+                        0,
+                        0,
+                        sent,
+                        received,
+                        0,
+                        0,
+                        List.of(),
+                        List.of()));
     }
 }

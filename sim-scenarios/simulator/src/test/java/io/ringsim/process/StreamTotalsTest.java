@@ -52,6 +52,7 @@ class StreamTotalsTest {
 
     private static Event ended(long bytes) {
         return new SessionEnded(
-                "plan", new SessionResult(PEER, true, "", FailureCause.NONE, 0, 1, 0, bytes, 0, List.of()));
+                "plan",
+                new SessionResult(PEER, true, "", FailureCause.NONE, 0, 1, 0, bytes, 0, 0, List.of(), List.of()));
     }
 }

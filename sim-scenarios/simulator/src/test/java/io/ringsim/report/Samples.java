@@ -61,7 +61,7 @@ final class Samples {
         Duration end = operations.get(operations.size() - 1).ended().plusSeconds(60);
         var faults = List.of(
                 fault("partition", "n2 | n7", "n2 | n7", Impact.PARTITION, 9, 17),
-                fault("corrupt-file", "n3, 1 file", "n3", Impact.FILES, 12, 12),
+                fault("bit-rot", "n3, 1 file", "n3", Impact.FILES, 12, 12),
                 fault("crash", "n4", "n4", Impact.STOPPED, 60, 65));
         var result = RunResult.of("grow-while-a-peer-flaps", seed, Verdict.PASSED)
                 .withProfile(Optional.of("ringsim"))

@@ -160,6 +160,8 @@ class ChaosTest {
         assertThat(faults)
                 .containsExactly(
                         "bandwidth",
+                        "bit-rot",
+                        "corrupt-file",
                         "corrupt-message",
                         "crash",
                         "delay",

@@ -269,7 +269,7 @@ class HostsSuiteTest {
         assertThat(run(scenario, 1).reason()).isEmpty();
     }
 
-    /** Bytes are conserved only in size-only tables, whose files are the only ones that can arrive corrupt just once. */
+    /** Bytes are conserved only in size-only tables. */
     @Test
     void everyFaultButDuplicateRunsOnWholeHostsAndSoDoesEveryCheck() {
         var faults = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-fault.yaml")), 1);

@@ -87,8 +87,9 @@ class VerdictTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
     }
 
-    /** A replica that must confirm the removal crashes, so the removal hangs. */
+    /** A replica that must confirm the removal crashes, so Cassandra's removal hangs. */
     private static final String HANGS = """
+        profile: "4.1"
         timeline:
           - { at: 0s, fault: crash, node: n2 }
           - { at: 1m, do: remove, node: n2, by: n1 }
@@ -126,7 +127,7 @@ class VerdictTest {
         var ends = run("timeline: [{ at: 0s, fault: crash, node: n2 }, { at: 1m, do: remove, node: n2 }]\n" + expect);
 
         assertThat(hangs.outcome()).as(hangs.reason()).isEqualTo(Verdict.PASSED);
-        assertThat(ends.reason()).startsWith("remove n2 is unfinished: completed after ");
+        assertThat(ends.reason()).startsWith("remove n2 does not finish: completed after ");
     }
 
     @Test
@@ -134,7 +135,7 @@ class VerdictTest {
         var late = run(SLOW + "expect: [{ operation: bootstrap n6, outcome: completed, within: 10m }]");
 
         assertThat(late.outcome()).isEqualTo(Verdict.FAILED);
-        assertThat(late.reason()).startsWith("bootstrap n6 is completed within 10m: the operation did not finish: ");
+        assertThat(late.reason()).startsWith("bootstrap n6 completes within 10m: the operation did not finish: ");
     }
 
     @Test
@@ -158,7 +159,7 @@ class VerdictTest {
         assertThat(open.outcome()).isEqualTo(Verdict.UNDECIDED);
         assertThat(open.reason())
                 .isEqualTo("the limit of 15m of virtual time was reached before it was decided whether bootstrap n6"
-                        + " is completed within 2h; views agree");
+                        + " completes within 2h; views agree");
         assertThat(open.expectations()).isNotEmpty().noneMatch(one -> one.passed() || one.failsRun());
         assertThat(open.operations())
                 .extracting(RunResult.OperationRun::outcome)

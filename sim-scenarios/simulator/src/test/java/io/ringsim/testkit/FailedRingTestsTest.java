@@ -123,7 +123,7 @@ class FailedRingTestsTest {
 
     @Test
     void aFailedOperationThatWasNeverInspectedFailsTheTest() {
-        assertThat(failures(Sized.class, "ignores")).contains("bootstrap n5 failed: n5 crashed");
+        assertThat(failures(Sized.class, "ignores")).contains("bootstrap n5 failed: n5 is down");
         assertReplays(Sized.class, "ignores");
     }
 

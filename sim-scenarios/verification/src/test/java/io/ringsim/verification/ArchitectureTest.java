@@ -373,7 +373,7 @@ class ArchitectureTest {
 
     /** The packages that watch the messages of other actors, and need only some of them. */
     private static final Pattern OBSERVERS =
-            Pattern.compile("io\\.ringsim\\.(bench|report|check|history|process|trace|workload)\\b.*");
+            Pattern.compile("io\\.ringsim\\.(bench|report|check|hardware|history|process|trace|workload)\\b.*");
 
     private static boolean isProtocol(JavaClass type) {
         return type.getSimpleName().matches(".*(Command|Message|Event|Task)")

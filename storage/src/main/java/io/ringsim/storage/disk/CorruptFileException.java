@@ -9,7 +9,7 @@ public final class CorruptFileException extends IOException {
      * a snapshot does not contain the table's manifest.
      */
     public static final String REBUILD_TABLE =
-            "move the table's directory out of each data directory of the stopped node, start the node, and run ringsim admin repair or load-snapshot";
+            "run ringsim admin repair (in a Cassandra profile, or for a system table, first move the table's directory out of each data directory of the stopped node)";
 
     private static final long serialVersionUID = 1L;
 
@@ -25,7 +25,8 @@ public final class CorruptFileException extends IOException {
         initCause(cause);
     }
 
-    private CorruptFileException(String path, String finding, String remedy) {
+    /** Creates the exception for a finding that names its place itself. */
+    public CorruptFileException(String path, String finding, String remedy) {
         super(finding + "; " + remedy);
         this.path = path;
         this.finding = finding;

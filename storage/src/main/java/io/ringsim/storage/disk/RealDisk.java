@@ -395,7 +395,7 @@ public final class RealDisk implements Disk {
             return new IOException(
                     path + ": the file was closed because a thread was interrupted while using it", cause);
         }
-        return new IOException(path + ": " + describe(cause), cause);
+        return withCause(new FileSystemException(path, null, describe(cause)), cause);
     }
 
     private static String describe(IOException cause) {

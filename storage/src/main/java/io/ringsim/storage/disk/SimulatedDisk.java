@@ -365,7 +365,7 @@ public final class SimulatedDisk implements Disk {
         forceCostNanos += costNanos - costBefore;
         endOperation(path);
         if (faults.forcesFail()) {
-            throw new IOException(path + ": fsync failed: the device could not write the buffered data");
+            throw new FileSystemException(path, null, "fsync failed: the device could not write the buffered data");
         }
     }
 

@@ -64,7 +64,8 @@ final class DiskSpaceSampler {
         for (var table : tables.all()) {
             bytes += table.diskBytes();
             sstables += table.liveSSTables().size();
-            table.quarantineCause()
+            table.availability()
+                    .unreadableCause()
                     .ifPresent(corrupt -> quarantined.put(table.table().id(), String.valueOf(corrupt.getMessage())));
         }
         var sample = space;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param log the commit log's disk usage at the latest sample
  * @param tableBytes the size of all tables on disk
  * @param memtableBytes the size of all memtables
- * @param quarantined the tables that reject all requests because of corruption, each with the reason
+ * @param quarantined the tables that reject reads because of corruption, each with the reason
  * @param leftOut the corrupt commit log regions that replay skipped at startup; their writes are lost on this node
  */
 public record StoreMetrics(

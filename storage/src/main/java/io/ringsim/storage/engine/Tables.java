@@ -1,9 +1,11 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
@@ -105,6 +107,20 @@ public final class Tables {
         return store;
     }
 
+    /** Returns the latest refetch of the table whose rows or Paxos state a query reads, or 0 if there was none. */
+    public long refetchIdFor(PartitionQuery query) {
+        var candidates = query.table().equals(LocalStore.PAXOS.id())
+                ? stores
+                : stores.subMap(query.table(), true, query.table(), true);
+        for (var store : candidates.values()) {
+            long id = store.availability().refetchId();
+            if (id != 0 && LocalStore.readsStateOf(query, store.table().id())) {
+                return id;
+            }
+        }
+        return 0;
+    }
+
     /** Returns the tables of a keyspace, excluding dropped tables. */
     public List<TableStore> inKeyspace(String keyspace) {
         return inKeyspaces(List.of(keyspace)).stream()
@@ -120,7 +136,7 @@ public final class Tables {
 
     /**
      * Records in the inventory which table directories have SSTables. A quarantined table is not recorded, because the
-     * operator repairs such a table by moving its directory away.
+     * operator may repair such a table by moving its directory away.
      */
     void updateInventory(Inventory inventory) throws IOException {
         var versions = new TreeMap<String, Long>();

@@ -83,7 +83,12 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
                     StreamStore.Selected.class,
                     select.replyTo(),
                     replyTo -> new StreamStore.Select(
-                            select.selection(), select.requests(), Optional.empty(), select.repairPeer(), replyTo),
+                            select.selection(),
+                            select.requests(),
+                            Optional.empty(),
+                            select.repairPeer(),
+                            select.tables(),
+                            replyTo),
                     MixedStorage::mergeSelections);
         } else if (command instanceof LocalStore.GetLoad get) {
             return askBoth(LocalStore.Load.class, get.replyTo(), LocalStore.GetLoad::new, MixedStorage::addLoads);
@@ -99,7 +104,8 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
                     setAside.replyTo(),
                     replyTo -> new Maintenance.SetAside(setAside.ranges(), replyTo),
                     MixedStorage::addBytes);
-        } else if (command instanceof Maintenance.Validate validate) {
+        } else if (command instanceof Maintenance.Validate validate
+                && validate.tables().isEmpty()) {
             return askBoth(
                     Maintenance.Validated.class,
                     validate.replyTo(),

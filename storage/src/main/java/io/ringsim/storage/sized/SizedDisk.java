@@ -353,6 +353,9 @@ public final class SizedDisk {
         for (var request : select.requests()) {
             var ranges = Coverage.of(request.ranges());
             for (var table : store().tablesOf(request.keyspace())) {
+                if (!select.includes(table.id())) {
+                    continue;
+                }
                 var fileSelector = newFileSelector(table.id(), ranges, select.repairPeer());
                 for (var sstable : table.sstables()) {
                     fileSelector.apply(sstable).ifPresent(selected::add);

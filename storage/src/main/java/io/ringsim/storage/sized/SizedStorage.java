@@ -145,6 +145,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessageEquals(Check.SNAPSHOTS, this::expireSnapshots)
                 .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
+                .onMessage(Maintenance.Refetch.class, this::onRefetch)
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpenResources)
                 .onMessage(Maintenance.Flush.class, flush -> replyDone(flush.replyTo()))
@@ -199,6 +200,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         return this;
     }
 
+    /** A size-only table has no content that could be corrupt. */
+    private Behavior<LocalStore.Command> onRefetch(Maintenance.Refetch refetch) {
+        refetch.replyTo().tell(new Maintenance.CorruptTables(List.of()));
+        return this;
+    }
+
     private Behavior<LocalStore.Command> refuseContent(ActorRef<? super StreamStore.IoFailed> requester) {
         requester.tell(new StreamStore.IoFailed("this store models only sizes and has no file content"));
         return this;
@@ -219,7 +226,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                     new StreamStore.IoFailed("no incoming stream is open for " + id.table() + " from " + id.peer()));
         }
         if (disk.faults().isReadOnly()) {
-            return Optional.of(new StreamStore.IoFailed("Read-only file system"));
+            return Optional.of(new StreamStore.IoFailed(FailureCause.DISK_ERROR, "Read-only file system"));
         }
         Optional<String> rejection = disk.incoming().rejection(id);
         if (rejection.isPresent()) {
@@ -484,7 +491,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (runningCleanup == null) {
             return restartRewrites();
         }
-        return endCleanup(new Maintenance.Failed(describeCleanupShortage()));
+        return endCleanup(new Maintenance.Failed(FailureCause.NO_SPACE, describeCleanupShortage()));
     }
 
     private String describeCleanupShortage() {

@@ -33,6 +33,7 @@ import java.util.TreeMap;
  * next GENERATION
  * GENERATION              one line for each live SSTable
  * old COPY                one line for each SSTable with ranges that are set aside: its {@link OldCopy}, in hexadecimal
+ * refetch ID INCOMPLETE   the latest {@link Refetch}, if there was one
  * crc CHECKSUM            the CRC32C of all preceding lines, in hexadecimal
  * </pre>
  *
@@ -47,10 +48,21 @@ record Manifest(
         List<SSTableId> sstables,
         CommitLogPosition flushed,
         long nextGeneration,
-        SortedMap<Long, List<TokenRange>> oldCopies) {
+        SortedMap<Long, List<TokenRange>> oldCopies,
+        Refetch refetch) {
 
-    static final Manifest EMPTY =
-            new Manifest(List.of(), CommitLogPosition.NONE, /* nextGeneration= */ 1, Collections.emptySortedMap());
+    /**
+     * A replacement of all SSTables of a corrupt table with the data of the other replicas.
+     *
+     * @param id a generation that no SSTable has; 0 for {@link #NONE}
+     * @param isIncomplete whether the data has yet to arrive, so that the table must not be read
+     */
+    record Refetch(long id, boolean isIncomplete) {
+        static final Refetch NONE = new Refetch(0, false);
+    }
+
+    static final Manifest EMPTY = new Manifest(
+            List.of(), CommitLogPosition.NONE, /* nextGeneration= */ 1, Collections.emptySortedMap(), Refetch.NONE);
 
     private static final String NAME = "manifest";
     private static final String TEMPORARY = "manifest.tmp";
@@ -72,13 +84,17 @@ record Manifest(
             liveIds.add(sstable.id());
             copies.put(sstable.id().generation(), sstable.oldCopy());
         }
-        return new Manifest(liveIds, flushed, nextGeneration, oldCopies).withOldCopies(copies);
+        return new Manifest(liveIds, flushed, nextGeneration, oldCopies, refetch).withOldCopies(copies);
     }
 
     Manifest withOldCopies(SortedMap<Long, List<TokenRange>> byGeneration) {
         var copies = new TreeMap<>(byGeneration);
         copies.values().removeIf(List::isEmpty);
-        return new Manifest(sstables, flushed, nextGeneration, copies);
+        return new Manifest(sstables, flushed, nextGeneration, copies, refetch);
+    }
+
+    Manifest withRefetch(Refetch next) {
+        return new Manifest(sstables, flushed, nextGeneration, oldCopies, next);
     }
 
     List<TokenRange> oldCopyOf(SSTableId sstable) {
@@ -87,12 +103,13 @@ record Manifest(
 
     /** Returns a copy whose flushed position is the later of the current and the given position. */
     Manifest withFlushedPosition(CommitLogPosition position) {
-        return new Manifest(sstables, position.compareTo(flushed) > 0 ? position : flushed, nextGeneration, oldCopies);
+        return new Manifest(
+                sstables, position.compareTo(flushed) > 0 ? position : flushed, nextGeneration, oldCopies, refetch);
     }
 
     /** Returns a copy whose next generation is the higher of the current and the given generation. */
     Manifest withNextGeneration(long generation) {
-        return new Manifest(sstables, flushed, Math.max(nextGeneration, generation), oldCopies);
+        return new Manifest(sstables, flushed, Math.max(nextGeneration, generation), oldCopies, refetch);
     }
 
     /** Reads the manifest of a table directory. Returns empty if the file does not exist. */
@@ -129,16 +146,19 @@ record Manifest(
                 .toList();
 
         var oldCopies = new TreeMap<Long, List<TokenRange>>();
+        var refetch = Refetch.NONE;
         for (var line : lines) {
             var words = line.split(" ", -1);
             if (words[0].equals("old")) {
                 var copy = CODEC.read(OldCopy.class, HexFormat.of().parseHex(words[1]));
                 oldCopies.put(copy.generation(), copy.ranges());
+            } else if (words[0].equals("refetch")) {
+                refetch = new Refetch(Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
             }
         }
 
         var flushed = new CommitLogPosition(Long.parseLong(flushedWords[1]), Integer.parseInt(flushedWords[2]));
-        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies);
+        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies, refetch);
     }
 
     private static CorruptFileException corrupt(String path, String problem) {
@@ -178,6 +198,9 @@ record Manifest(
         for (var copy : oldCopies.entrySet()) {
             var serialized = HexFormat.of().formatHex(CODEC.write(new OldCopy(copy.getKey(), copy.getValue())));
             body.append("old ").append(serialized).append('\n');
+        }
+        if (!refetch.equals(Refetch.NONE)) {
+            body.append("refetch " + refetch.id() + " " + refetch.isIncomplete() + "\n");
         }
         return body + crcLine(body.toString());
     }

@@ -60,12 +60,16 @@ record QuarantineMark(Disk disk, String directory) {
 
     private List<SSTableId> suspects() throws IOException {
         var sstables = SSTableFiles.list(disk, directory);
-        var corruptFileName = read().lines().findFirst().map(path -> path.substring(path.lastIndexOf('/') + 1));
-        var corruptId = corruptFileName.flatMap(SSTableId::ofFile);
+        var corruptId = read().lines().findFirst().flatMap(QuarantineMark::sstableOf);
         if (corruptId.isEmpty()) {
             return sstables;
         }
         return sstables.stream().filter(corruptId.get()::equals).toList();
+    }
+
+    /** Returns the SSTable of a corrupt file, or empty if the file is no SSTable component. */
+    static Optional<SSTableId> sstableOf(String path) {
+        return SSTableId.ofFile(path.substring(path.lastIndexOf('/') + 1));
     }
 
     private String read() throws IOException {

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class SSTables {
     private static final Logger LOG = LoggerFactory.getLogger(SSTables.class);
 
+    /** The subdirectory for the SSTables that a refetch has set aside. */
+    private static final String SET_ASIDE = "corrupt";
+
     private final Disk disk;
     private final String directory;
     private final AtomicLong nextGeneration;
@@ -180,7 +183,42 @@ final class SSTables {
         }
     }
 
-    private void delete(SSTableId id) {
+    /** Returns all SSTables that have a file in the directory, including those that could not be opened. */
+    List<SSTableId> listOnDisk() throws IOException {
+        return disk.list(directory).stream()
+                .flatMap(name -> SSTableId.ofFile(name).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Durably links the files of SSTables into a subdirectory, which keeps them after the SSTables are deleted. */
+    void linkAside(List<SSTableId> ids) throws IOException {
+        var target = directory + "/" + SET_ASIDE;
+        for (var id : ids) {
+            nextGeneration.accumulateAndGet(id.generation() + 1, Math::max); // the manifest may have been lost
+            for (var component : Component.values()) {
+                var name = "/" + id.fileName(component);
+                if (disk.exists(directory + name) && !disk.exists(target + name)) {
+                    disk.link(directory + name, target + name);
+                }
+            }
+        }
+        if (disk.exists(target)) {
+            disk.syncDirectory(target);
+        }
+    }
+
+    /** Deletes the files that {@link #linkAside} has kept. */
+    void deleteLinkedAside() throws IOException {
+        var target = directory + "/" + SET_ASIDE;
+        for (var name : disk.list(target)) {
+            disk.delete(target + "/" + name);
+        }
+        disk.delete(target);
+    }
+
+    /** Deletes an SSTable that is not open. A failure is only logged. */
+    void delete(SSTableId id) {
         try {
             SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
         } catch (IOException failure) {

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * merges SSTables. The {@link Tracker} holds the live memtables and SSTables.
  *
  * <p>If a file is corrupt, the table is quarantined: it rejects reads and writes, while other tables remain available.
+ * A repair can then {@linkplain #beginRefetch refetch} it.
  */
 public final class TableStore {
     private final TableContext context;
@@ -65,7 +66,10 @@ public final class TableStore {
         this.context = context;
         this.table = table;
         this.sstables = sstables;
-        this.availability = new TableAvailability(table.id(), new QuarantineMark(context.disk(), sstables.directory()));
+        this.availability = new TableAvailability(
+                table.id(),
+                new QuarantineMark(context.disk(), sstables.directory()),
+                sstables.currentManifest().refetch());
         this.reads = new PartitionReads(this, table, context.caches());
         this.indexes = new SecondaryIndexes(this, context, sstables);
         this.flush = new Flush(this, context);
@@ -205,22 +209,19 @@ public final class TableStore {
 
     /** Reads the requested rows of a partition, including tombstones. */
     public Partition read(PartitionQuery query, Tracing trace) throws IOException {
-        availability.check();
-        return availability.runGuarded(() -> requireReadable(reads.read(query, trace)));
+        return availability.runRead(() -> requireReadable(reads.read(query, trace)));
     }
 
     /**
      * Reads a whole partition for inspection, including the tombstones that a query would omit. Bypasses the row cache.
      */
     public Partition readUnpurged(Key key) throws IOException {
-        availability.check();
-        return availability.runGuarded(() -> reads.readUnpurged(key));
+        return availability.runRead(() -> reads.readUnpurged(key));
     }
 
     /** Reads one page of a token range, limited by the number of rows. */
     public RangePage read(RangeQuery query, Tracing trace) throws IOException {
-        availability.check();
-        return availability.runGuarded(() -> readPage(query, trace));
+        return availability.runRead(() -> readPage(query, trace));
     }
 
     private RangePage readPage(RangeQuery query, Tracing trace) throws IOException {
@@ -246,8 +247,7 @@ public final class TableStore {
 
     /** Reads one page of a token range, limited by the number of partitions. */
     public List<Partition> scan(RangeScan scan) throws IOException {
-        availability.check();
-        return availability.runGuarded(() -> RangeReads.read(this, scan));
+        return availability.runRead(() -> RangeReads.read(this, scan));
     }
 
     /** Flushes the current memtable asynchronously, and completes with the number of bytes written. */
@@ -318,7 +318,8 @@ public final class TableStore {
 
     /** Returns true if older data may still arrive by streaming, so that no tombstone may be purged. */
     boolean awaitsStreams() {
-        return requireNonNull(context.awaitsStreams().get()).test(table.id());
+        return availability.isRefetching()
+                || requireNonNull(context.awaitsStreams().get()).test(table.id());
     }
 
     /** Returns how often a compaction has purged a whole partition or a partition tombstone. */
@@ -411,15 +412,70 @@ public final class TableStore {
      * @return the bytes that are freed, now or when readers finish
      */
     public long drop() throws IOException {
+        long bytes = clear(Manifest.Refetch.NONE);
+        if (availability.refetchId() != 0) {
+            sstables.deleteLinkedAside();
+        }
+        return bytes;
+    }
+
+    /**
+     * Begins to replace the data of a quarantined table with that of the other replicas. Durably empties the table, and
+     * keeps its SSTables in the subdirectory {@code corrupt} until the first cleanup after the refetch. The table then
+     * accepts writes and the streams of repairs, but rejects reads until {@link #endRefetch}, also after a restart. Has no effect on
+     * a table that is not quarantined.
+     */
+    public void beginRefetch(Io.Outcome<? super Long> outcome) {
+        if (quarantineCause().isEmpty()) {
+            outcome.succeeded(0L);
+        } else {
+            // The quarantine rejects later writes, so none is in progress after the barrier.
+            context.io().runAfter(context.writes().issue(), this::setAsideAll, outcome);
+        }
+    }
+
+    private long setAsideAll() throws IOException {
+        if (quarantineCause().isEmpty() || availability.isDropped()) {
+            return 0; // A concurrent repair has been faster.
+        }
+        boolean isOpen = !view().sstables().isEmpty();
+        var ids = isOpen ? sstables.currentManifest().sstables() : sstables.listOnDisk();
+        sstables.linkAside(ids);
+        var refetch = new Manifest.Refetch(sstables.nextId().generation(), /* isIncomplete= */ true);
+        availability.setRefetch(refetch); // first, so that no read in progress returns the empty table
+        long bytes = clear(refetch);
+        if (!isOpen) {
+            ids.forEach(sstables::delete);
+        }
+        availability.onSetAside(ids);
+        Probe.REFETCH_BEGUN.reach();
+        return bytes;
+    }
+
+    /** Durably makes the table readable again, unless a later refetch has begun. Completes with 0. */
+    public void endRefetch(long id, Io.Outcome<? super Long> outcome) {
+        Io.Task<Long> end = () -> {
+            if (availability.isRefetching() && availability.refetchId() == id) {
+                var ended = new Manifest.Refetch(id, /* isIncomplete= */ false);
+                sstables.replace(List.of(), List.of(), manifest -> manifest.withRefetch(ended));
+                availability.setRefetch(ended);
+            }
+            return 0L;
+        };
+        context.io().run(Io.TaskQueue.FLUSH, end, outcome);
+    }
+
+    /** Durably empties the table, while no write is in progress. Returns the size of the former SSTables in bytes. */
+    private long clear(Manifest.Refetch refetch) throws IOException {
         long bytes = indexes.diskBytes();
         var upTo = context.log().appendedPosition();
         try {
             context.log().sync(upTo);
         } catch (NoSpaceLeftException full) {
-            // Drop the table even if the disk is full. It is safe for the manifest to record a position that is not
+            // Clear the table even if the disk is full. It is safe for the manifest to record a position that is not
             // durable in the log, because after a restart new writes go to a later segment.
         }
-        var removed = tracker.clear(upTo);
+        var removed = tracker.clear(upTo, refetch);
         reads.rowCache().clear();
         availability.clearQuarantineMark();
         bytes += Flush.totalBytes(removed.sstables());
@@ -482,8 +538,7 @@ public final class TableStore {
      * is closed.
      */
     public Selection select(List<TokenRange> ranges) throws IOException {
-        availability.check();
-        return availability.runGuarded(() -> Selection.of(this, TokenRange.normalise(ranges)));
+        return availability.runRead(() -> Selection.of(this, TokenRange.normalise(ranges)));
     }
 
     /** Builds the Merkle tree of a non-wrapping range for repair, with about one leaf per partition in the SSTables. */
@@ -493,8 +548,7 @@ public final class TableStore {
 
     /** Builds the Merkle tree of a non-wrapping range, with the given depth. */
     public MerkleTree merkleTree(TokenRange range, int depth) throws IOException {
-        availability.check();
-        return availability.runGuarded(() -> MerkleTrees.of(this, range, depth));
+        return availability.runRead(() -> MerkleTrees.of(this, range, depth));
     }
 
     /** Returns the tokens of every 128th key of each SSTable that lie in a non-wrapping range. */
@@ -512,7 +566,7 @@ public final class TableStore {
 
     /**
      * Rewrites the SSTables that have partitions outside the owned ranges, without those partitions and without old
-     * copies. Completes with the number of bytes freed.
+     * copies. Also deletes the SSTables that a completed refetch has set aside. Completes with the number of bytes freed.
      *
      * @param keptOldCopies the ranges whose old copies are kept
      * @param isStopped checked before each SSTable; once it returns true, no further SSTable is rewritten
@@ -526,7 +580,24 @@ public final class TableStore {
         Predicate<SSTableReader> isAffected = sstable -> !isStopped.getAsBoolean()
                 && (Compactions.mayHaveUnownedKeys(sstable, ownedRanges)
                         || !sstable.oldCopy().isEmpty());
-        compactions.rewrite(new CompactionTask.Scope(Optional.of(ownedRanges), keptOldCopies, isAffected), outcome);
+        var scope = new CompactionTask.Scope(Optional.of(ownedRanges), keptOldCopies, isAffected);
+        if (availability.refetchId() == 0) {
+            compactions.rewrite(scope, outcome);
+        } else {
+            context.io()
+                    .run(
+                            Io.TaskQueue.FLUSH,
+                            this::deleteRefetchedSSTables,
+                            Io.Outcome.of(any -> compactions.rewrite(scope, outcome), outcome::failed));
+        }
+    }
+
+    private boolean deleteRefetchedSSTables() throws IOException {
+        boolean isRefetched = availability.unreadableCause().isEmpty();
+        if (isRefetched) {
+            sstables.deleteLinkedAside();
+        }
+        return isRefetched;
     }
 
     /**

@@ -137,9 +137,14 @@ final class Tracker {
      * Durably empties the table, and marks its commit log entries up to the position as flushed. Returns the previous
      * view.
      */
-    synchronized View clear(CommitLogPosition upTo) throws IOException {
+    synchronized View clear(CommitLogPosition upTo, Manifest.Refetch refetch) throws IOException {
         var previous = view;
-        sstables.replace(previous.sstables(), List.of(), manifest -> manifest.withFlushedPosition(upTo));
+        sstables.replace(
+                previous.sstables(),
+                List.of(),
+                manifest -> manifest.withReplaced(manifest.sstables(), List.of())
+                        .withFlushedPosition(upTo)
+                        .withRefetch(refetch));
         view = new View(List.of(newMemtable(upTo)), List.of());
         return previous;
     }

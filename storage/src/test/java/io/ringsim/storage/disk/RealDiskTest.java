@@ -8,6 +8,7 @@ import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -32,7 +33,7 @@ class RealDiskTest {
                 .isInstanceOf(ReadOnlyDiskException.class)
                 .hasMessageStartingWith("a/b: ");
         assertThat(RealDisk.translateFailure("a/b", new IOException("Input/output error")))
-                .isExactlyInstanceOf(IOException.class)
+                .isExactlyInstanceOf(FileSystemException.class)
                 .hasMessage("a/b: Input/output error");
     }
 

@@ -24,6 +24,10 @@ class ManifestTest {
 
         assertThat(Manifest.read(disk, "table"))
                 .contains(new Manifest(
-                        List.of(new SSTableId(7), new SSTableId(8)), new CommitLogPosition(3, 40), 9, new TreeMap<>()));
+                        List.of(new SSTableId(7), new SSTableId(8)),
+                        new CommitLogPosition(3, 40),
+                        9,
+                        new TreeMap<>(),
+                        Manifest.Refetch.NONE));
     }
 }

@@ -50,7 +50,7 @@ record GossipedDecommission(OperationContext operation, Steps steps, Decommissio
     private Behavior<Command> stream(RingKnowledge knowledge) {
         var plan = movement(knowledge);
         if (plan instanceof Refusal refusal) {
-            return steps.fail(refusal.reason());
+            return steps.fail(refusal);
         }
 
         steps.report(TopologyOperations.DECOMMISSION_STREAMING);
@@ -75,9 +75,9 @@ record GossipedDecommission(OperationContext operation, Steps steps, Decommissio
     private Behavior<Command> persistDecommissioned(RingKnowledge knowledge, Completed outcome) {
         return steps.persist(
                 Stage.DECOMMISSIONED,
-                reason -> {
+                failed -> {
                     steps.persistCompleted();
-                    return steps.fail(reason);
+                    return steps.fail(failed);
                 },
                 () -> leave(knowledge, outcome));
     }

@@ -51,7 +51,7 @@ record GossipedMove(OperationContext operation, Steps steps, Move request) {
     private Behavior<Command> stream(RingKnowledge knowledge) {
         var plan = movement(knowledge, knowledge.alive(operation.node()));
         if (plan instanceof Refusal refusal) {
-            return steps.fail(refusal.reason());
+            return steps.fail(refusal);
         }
         var movement = (RangeMovement) plan;
         movement.warnings().forEach(steps::report);

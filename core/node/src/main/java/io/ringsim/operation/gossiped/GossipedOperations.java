@@ -9,6 +9,7 @@ import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.Refused;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
@@ -133,7 +134,7 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
     }
 
     @Override
-    public Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next) {
+    public Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next, Steps.OnFailure onFailure) {
         return next.apply(knowledge);
     }
 
@@ -169,10 +170,13 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
             String resumeAction,
             String doneMessage) {
         if (knowledge.up().isEmpty()) {
-            return steps.fail("Unable to contact any seeds! No peer of " + operation.node() + " is up");
+            return steps.fail(Failure.of(
+                    Operation.Cause.UNREACHABLE,
+                    "Unable to contact any seeds! No peer of " + operation.node() + " is up",
+                    operation.node()));
         }
         if (plan instanceof Refusal refusal) {
-            return steps.fail(refusal.reason());
+            return steps.fail(refusal);
         }
         var movement = (RangeMovement) plan;
         if (operation.abortsFetchOf(movement.transfers())) {

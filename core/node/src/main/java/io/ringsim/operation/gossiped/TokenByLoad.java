@@ -6,8 +6,10 @@ import io.ringsim.data.Amounts;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation.BootstrapTokenChosen;
 import io.ringsim.operation.Operation.Cancel;
+import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.DelayElapsed;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.service.BootstrapTokenService;
@@ -62,8 +64,14 @@ record TokenByLoad(OperationContext operation, Steps steps, BiFunction<RingKnowl
                     steps.cancelWakeUp();
                     return next.apply(knowledge, chosen.token());
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> steps.fail(member + " did not return a bootstrap token"))
-                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
+                .onMessageEquals(
+                        DelayElapsed.INSTANCE,
+                        () -> steps.fail(Failure.of(
+                                Cause.UNREACHABLE,
+                                member + " did not return a bootstrap token",
+                                member,
+                                operation.node())))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.why()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }

@@ -3,15 +3,18 @@ package io.ringsim.operation.logged;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.metadata.RingTopology.Departure;
 import io.ringsim.metadata.RingTopology.NodePlacement;
 import io.ringsim.metadata.Voter;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Failures;
 import io.ringsim.operation.Move;
-import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Failed;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.PersistState;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
@@ -150,10 +153,16 @@ public final class LoggedChange {
         return planner;
     }
 
-    /** Returns the reason why an operation fails after the ring has aborted its change. */
-    public static String abortedMessage(NodeId node) {
-        return "the ring has aborted the change of " + node + ", because " + node
-                + " was down or the replaced node was removed; run it again";
+    /** Returns why an operation fails after the ring has aborted its change. */
+    public static Failure abortedIn(RingTopology topology, NodeId node) {
+        var aborted = "the ring has aborted the change of " + node;
+        for (var lost : topology.lostJoiners()) {
+            if (lost.node().equals(node)) {
+                var reason = aborted + ", because " + lost.voter() + " could not reach it; run it again";
+                return Failure.of(Cause.UNREACHABLE, reason, node, lost.voter());
+            }
+        }
+        return Failure.of(Cause.OTHER, aborted + ", on request or after a removal; run it again");
     }
 
     /**
@@ -224,12 +233,12 @@ public final class LoggedChange {
         var ring = knowledge.view().ring();
         var gaining = ProgressBarrier.ofGaining(ring, request.ringAfter(ring), knowledge.keyspaces());
         steps.report("Waiting for the new replicas to set aside old copies of their ranges");
-        return steps.askMetadata(
-                replyTo -> new MetadataRequest.PassBarrier(gaining, Optional.of(state), replyTo),
+        return steps.awaitBarrier(
+                gaining,
+                Optional.of(state),
                 knowledge,
-                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason())
-                        : starting(later, knowledge, state, revalidate, onStarted));
+                later -> starting(later, knowledge, state, revalidate, onStarted),
+                (later, failure) -> fail(failure));
     }
 
     /** Proposes the first entry. Continues with {@code revalidate} if the topology has changed since the request was validated. */
@@ -268,16 +277,20 @@ public final class LoggedChange {
     private Behavior<Command> planning(RingKnowledge knowledge, Streams streams, List<Transfer> completed) {
         if (!isStarted(knowledge)) {
             // The last entry of an earlier attempt may have been chosen after all.
-            return isInEffect(knowledge) ? complete(knowledge, streams, List.of()) : fail(abortedMessage(node));
+            return isInEffect(knowledge)
+                    ? complete(knowledge, streams, List.of())
+                    : fail(abortedIn(knowledge.topology().orElseThrow(), node));
         }
         if (planner.plan(knowledge, any -> true) instanceof Refusal impossible) {
             return aborting(
                     knowledge,
-                    "the ring has changed, so the change of " + node + " is aborted: " + impossible.reason());
+                    Failure.of(
+                            Cause.CONCURRENT_CHANGE,
+                            "the ring has changed, so the change of " + node + " is aborted: " + impossible.reason()));
         }
         var plan = planner.plan(knowledge, knowledge.alive(operation.node()));
         if (plan instanceof Refusal refusal) {
-            return failOrUndo(knowledge, refusal.reason());
+            return failOrUndo(knowledge, Failures.ofRefusal(refusal, operation.node()));
         }
         var change = new PlannedChange(request, (RangeMovement) plan, knowledge);
         var remaining = planner.remainingTransfers(change.movement().transfers(), completed);
@@ -309,7 +322,7 @@ public final class LoggedChange {
         streamPlanCount++;
         var planId = operation.planId() + (streamPlanCount == 1 ? "" : "-" + streamPlanCount);
         return StreamingStep.begin(
-                steps.context(),
+                steps,
                 operation,
                 knowledge,
                 events -> new RangeStreamer.Stream(planId, streams.name(), remaining, events),
@@ -340,7 +353,7 @@ public final class LoggedChange {
         }
         sessions.addAll(outcome.sessions());
         steps.report("Some data streaming failed. " + streams.remedy());
-        return failOrUndo(knowledge, Failed.describe(outcome.sessions()));
+        return failOrUndo(knowledge, steps.failureOf(outcome));
     }
 
     /** Waits until a leaving node has handed over its hints and batchlog entries. Other changes skip this step. */
@@ -398,14 +411,16 @@ public final class LoggedChange {
     private Behavior<Command> awaitingVolunteer(RingKnowledge knowledge, Round round, int attempt) {
         return attempt < ATTEMPTS_MAX
                 ? steps.sleep(VOLUNTEER_DELAY, knowledge, later -> finishing(later, round, attempt + 1))
-                : fail(node + " is the only voter of the cluster metadata; start another member, and run it again");
+                : fail(Failure.of(
+                        Cause.OTHER,
+                        node + " is the only voter of the cluster metadata; start another member, and run it again"));
     }
 
     /** Proposes an entry that undoes the change, then fails the operation. */
-    private Behavior<Command> aborting(RingKnowledge knowledge, String reason) {
+    private Behavior<Command> aborting(RingKnowledge knowledge, Failure why) {
         Probe.CHANGE_ABORTED.reach();
         Edit abort = (entry, self) -> entry.with(entry.topology().withAborted(node));
-        Next end = later -> fail(reason);
+        Next end = later -> fail(why);
         return propose(new Proposal(abort, later -> !isStarted(later), end, end, /* isFirst= */ false), knowledge);
     }
 
@@ -525,10 +540,11 @@ public final class LoggedChange {
 
         boolean isUndecided = wasUndecided || failure instanceof SchemaOutcome.TimedOut;
         if (proposal.isFirst() && !isUndecided) {
-            return steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason());
+            return steps.refuse(failure);
         }
         if (attempt >= (isUndecided ? UNDECIDED_ATTEMPTS_MAX : ATTEMPTS_MAX)) {
-            return fail(giveUpMessage(isUndecided, failure.reason()));
+            return fail(Failures.ofMetadata(failure, operation.node())
+                    .withReason(giveUpMessage(isUndecided, failure.reason())));
         }
         Probe.CHANGE_RETRIED.reach();
         steps.report("Waiting for a majority to record the change of " + node);
@@ -546,17 +562,12 @@ public final class LoggedChange {
             RingKnowledge knowledge, RingKnowledge planned, List<Transfer> transfers, Next replan, Next next) {
         var barrier = planner.barrier(planned.view().ring(), knowledge).withRequiredEnds(transfers);
         steps.report("Waiting for the replicas to confirm epoch " + knowledge.topologyEpoch());
-        return steps.askMetadata(
-                replyTo -> new MetadataRequest.PassBarrier(barrier, Optional.empty(), replyTo),
+        return steps.awaitBarrier(
+                barrier,
+                Optional.empty(),
                 knowledge,
-                (later, outcome) -> {
-                    if (hasRingChanged(planned, later)) {
-                        return replan.apply(later);
-                    }
-                    return outcome instanceof SchemaOutcome.Failure failure
-                            ? failOrUndo(later, failure.reason())
-                            : next.apply(later);
-                });
+                later -> hasRingChanged(planned, later) ? replan.apply(later) : next.apply(later),
+                (later, failure) -> hasRingChanged(planned, later) ? replan.apply(later) : failOrUndo(later, failure));
     }
 
     // Outcomes
@@ -573,11 +584,11 @@ public final class LoggedChange {
     }
 
     /** Fails the operation. A move cannot be resumed, so it is undone. */
-    private Behavior<Command> failOrUndo(RingKnowledge knowledge, String reason) {
-        return request instanceof Move ? aborting(knowledge, reason) : fail(reason);
+    private Behavior<Command> failOrUndo(RingKnowledge knowledge, Failure why) {
+        return request instanceof Move ? aborting(knowledge, why) : fail(why);
     }
 
-    private Behavior<Command> fail(String reason) {
-        return steps.end(new Failed(reason, sessions));
+    private Behavior<Command> fail(Failure why) {
+        return steps.end(new Failed(why, sessions));
     }
 }

@@ -6,7 +6,6 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
-import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.RemoveNode;
@@ -163,9 +162,8 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
         return steps.askMetadata(
                 MetadataRequest.Confirm::new,
                 knowledge,
-                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason())
-                        : next.apply(later));
+                (later, outcome) ->
+                        outcome instanceof SchemaOutcome.Failure failure ? steps.refuse(failure) : next.apply(later));
     }
 
     @Override
@@ -183,7 +181,7 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
                 (later, outcome) -> steps.checkForCollision(
                         later,
                         checked -> outcome instanceof SchemaOutcome.Failure failure
-                                ? steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason())
+                                ? steps.refuse(failure)
                                 : next.apply(checked)));
     }
 
@@ -192,17 +190,12 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
      * coordinator planned before a change of replication could reach neither the new replicas nor the data streamed to them.
      */
     @Override
-    public Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next) {
+    public Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next, Steps.OnFailure onFailure) {
         if (knowledge.topology().isEmpty()) {
             return next.apply(knowledge);
         }
         var barrier = ProgressBarrier.ofLiveReplicas(
                 List.of(operation.node()), List.of(knowledge.view().ring()), knowledge.keyspaces());
-        return steps.askMetadata(
-                replyTo -> new MetadataRequest.PassBarrier(barrier, Optional.empty(), replyTo),
-                knowledge,
-                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.fail(failure.reason())
-                        : next.apply(later));
+        return steps.awaitBarrier(barrier, Optional.empty(), knowledge, next, onFailure);
     }
 }

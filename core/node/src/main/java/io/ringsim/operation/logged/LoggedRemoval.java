@@ -1,7 +1,9 @@
 package io.ringsim.operation.logged;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.step.PlannedChange;
@@ -15,8 +17,10 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Membership.Announce;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -27,6 +31,9 @@ import java.util.stream.Stream;
  */
 record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, NodeId self, RemoveNode request)
         implements RemoveNodeSteps.Protocol {
+    /** How long a replica that must confirm may be down. A replica that restarts in time fetches its ranges again. */
+    private static final Duration REPLICA_TIMEOUT = Duration.ofMinutes(2);
+
     @Override
     public Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         return knowledge.view().knows(request.node())
@@ -65,7 +72,7 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
         }
         var plan = change.planner().plan(knowledge, knowledge.alive(self));
         if (plan instanceof Refusal refusal) {
-            return steps.fail(refusal.reason());
+            return steps.fail(refusal);
         }
         var movement = (RangeMovement) plan;
         var planned = new PlannedChange(request, movement, knowledge);
@@ -81,7 +88,7 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
             return finish(
                     knowledge,
                     knowledge.view().generation(dead),
-                    new RemovalProgress(planned, new TreeMap<>(), missing));
+                    new RemovalProgress(planned, new TreeMap<>(), missing, Optional.empty()));
         }
         return change.fencingWrites(
                 knowledge,
@@ -90,9 +97,14 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
                 later -> removal.advertise(later, RemovalProgress.of(planned)));
     }
 
-    /** Plans again if a replica has left the ring before it confirmed. */
+    /** Plans again if a replica has left the ring before it confirmed, and runs the timeout while one is down. */
     @Override
     public Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        if (progress.unconfirmedAndDown(knowledge.alive(self)).isEmpty()) {
+            steps.cancelWakeUp();
+        } else {
+            steps.ensureWakeUp(REPLICA_TIMEOUT);
+        }
         return progress.unconfirmed().keySet().stream().allMatch(knowledge.view()::knows)
                 ? removal.awaitingConfirmations(knowledge, generation, progress)
                 : planning(knowledge, progress, List.of());
@@ -104,8 +116,10 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
         var unexpectedlyMissing = new ArrayList<>(progress.missing());
         unexpectedlyMissing.removeAll(movement.missing());
         if (!unexpectedlyMissing.isEmpty()) {
-            return steps.fail(unexpectedlyMissing.get(0) + ". " + request.node()
-                    + " stays REMOVING; run the removal again. If it keeps failing, force it while it runs");
+            var missing = unexpectedlyMissing.get(0);
+            var failure = progress.failure().orElse(Failure.of(Cause.NO_SOURCE, "", missing.replica()));
+            return steps.fail(failure.withReason(missing + ". " + request.node()
+                    + " stays REMOVING; run the removal again. If it keeps failing, force it while it runs"));
         }
         removal.setForcedState(generation, progress);
         var planned = progress.change().plannedFrom();

@@ -76,7 +76,7 @@ public record CleanupSteps(OperationContext operation, Steps steps, TopologyOper
     private Behavior<Command> onCleanupEnded(Maintenance.Result result) {
         return result instanceof Maintenance.Done done
                 ? steps.complete(new Completed(List.of()), "cleanup freed " + done.bytes() + " bytes")
-                : steps.fail(((Maintenance.Failed) result).reason());
+                : steps.fail((Maintenance.Failed) result);
     }
 
     private boolean mustStop(RingKnowledge knowledge, List<KeyspaceRanges> rangesAtStart) {

@@ -90,7 +90,7 @@ public final class LoadSnapshotSteps {
                 initialKnowledge,
                 (knowledge, reply) -> reply.outcome() instanceof Snapshots.Found found
                         ? validateSnapshots(found, knowledge)
-                        : steps.fail(((Maintenance.Failed) reply.outcome()).reason()));
+                        : steps.fail((Maintenance.Failed) reply.outcome()));
     }
 
     /** Waits for a message of the given type, and passes it to the next step with the latest ring state. */
@@ -101,7 +101,7 @@ public final class LoadSnapshotSteps {
                 .onMessage(Operation.RingChanged.class, change -> awaiting(type, change.knowledge(), next))
                 .onMessage(Operation.Cancel.class, cancel -> {
                     operation.actors().streamer().tell(new RangeStreamer.Cancel(currentPlanId(), cancel.reason()));
-                    return steps.fail(cancel.reason());
+                    return steps.fail(cancel.why());
                 })
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
@@ -183,7 +183,7 @@ public final class LoadSnapshotSteps {
                     if (outcome instanceof SchemaOutcome.Outdated outdated) {
                         return addSchema(snapshotSet, outdated.current(), later);
                     } else if (outcome instanceof SchemaOutcome.Failure failure) {
-                        return steps.fail(failure.reason());
+                        return steps.fail(failure);
                     }
                     reportCreatedTables(liveSchema, newSchema);
                     return verifyFiles(snapshotSet, later, verified -> deliver(deliveries, verified, finalStep));
@@ -292,10 +292,11 @@ public final class LoadSnapshotSteps {
             return streaming(knowledge, next);
         }
         sessions.addAll(finished.sessions());
-        return finished.succeeded()
-                ? next.apply(knowledge)
-                : steps.end(
-                        new Operation.Failed(Operation.Failed.describe(finished.sessions()) + RETRY_HINT, sessions));
+        if (finished.succeeded()) {
+            return next.apply(knowledge);
+        }
+        var failure = steps.failureOf(finished);
+        return steps.end(new Operation.Failed(failure.withReason(failure.reason() + RETRY_HINT), sessions));
     }
 
     /**

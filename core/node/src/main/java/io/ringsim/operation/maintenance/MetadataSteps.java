@@ -3,7 +3,6 @@ package io.ringsim.operation.maintenance;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Alter;
-import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.RingKnowledge;
@@ -37,9 +36,7 @@ public record MetadataSteps(OperationContext operation, Steps steps) {
 
     private Behavior<Command> onAltered(Alter request, SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Failure failure) {
-            return failure instanceof SchemaOutcome.TimedOut
-                    ? steps.fail(failure.reason())
-                    : steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason());
+            return failure instanceof SchemaOutcome.TimedOut ? steps.fail(failure) : steps.refuse(failure);
         }
         var late = ((SchemaOutcome.Changed) outcome).late();
         return steps.completeAfter(
@@ -71,7 +68,7 @@ public record MetadataSteps(OperationContext operation, Steps steps) {
 
     private Behavior<Command> onRecovered(NodeId node, SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Failure failure) {
-            return steps.fail(failure.reason());
+            return steps.fail(failure);
         }
         return ((SchemaOutcome.Changed) outcome).late().contains(node)
                 ? steps.fail(node + " could not save the recovered metadata; check its disk")

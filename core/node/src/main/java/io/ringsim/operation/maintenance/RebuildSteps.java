@@ -38,7 +38,9 @@ public final class RebuildSteps {
         return steps.awaitSchema(
                 knowledge,
                 agreed -> topology.awaitReplicas(
-                        agreed, confirmed -> new RebuildSteps(operation, steps).stream(request, confirmed)));
+                        agreed,
+                        confirmed -> new RebuildSteps(operation, steps).stream(request, confirmed),
+                        (later, failure) -> steps.fail(failure)));
     }
 
     private Behavior<Command> stream(Rebuild request, RingKnowledge knowledge) {

@@ -1,76 +1,73 @@
 package io.ringsim.operation.maintenance;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.TableId;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.Operation.Cancel;
+import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
-import io.ringsim.operation.Operation.RepairFailure;
-import io.ringsim.operation.Operation.RepairResponded;
-import io.ringsim.operation.Operation.RingChanged;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.Trees;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairSession;
 import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.maintenance.RepairRequests.Call;
+import io.ringsim.operation.maintenance.RepairRequests.Participants;
 import io.ringsim.operation.service.RepairMessage.Sync;
 import io.ringsim.operation.service.RepairMessage.Validate;
-import io.ringsim.operation.service.Repairs;
 import io.ringsim.operation.step.OperationContext;
 import io.ringsim.operation.step.Steps;
 import io.ringsim.operation.topology.TopologyOperations;
 import io.ringsim.probe.Probe;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.Maintenance.CorruptTable;
+import io.ringsim.spi.Maintenance.Refetch.Phase;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The steps of Cassandra's {@code RepairSession}. For each set of ranges with the same replicas: collect Merkle trees
  * from all replicas, compare them pairwise, and sync the mismatching ranges of each pair. If a replica dies or fails,
  * its session is skipped, the remaining sessions still run, and the repair fails at the end.
+ *
+ * <p>In profile {@code ringsim}, a session that fails on a corrupt table is repeated after the {@link RefetchSteps}.
  */
 public final class RepairSteps {
-    /**
-     * The state of the session that is running.
-     *
-     * @param generations the generation of each replica at the start of the session, to detect a restart
-     * @param treesByReplica the Merkle trees that have been received so far; grows as the replicas respond
-     * @param nextSession the step that follows this session, whether the session succeeds or fails
-     */
-    private record SessionRun(
-            RepairSession session,
-            SortedMap<NodeId, Integer> generations,
-            SortedMap<NodeId, Trees> treesByReplica,
-            Steps.Next nextSession) {}
-
     private final OperationContext operation;
     private final Steps steps;
     private final Repair request;
-    private final List<String> failures = new ArrayList<>();
+    private final TopologyOperations topology;
+    private final RepairRequests requests;
+    private final List<Failure> failures = new ArrayList<>();
+
+    /** The tables that this repair has tried to refetch, by replica. Each is tried only once. */
+    private final Set<Map.Entry<NodeId, TableId>> refetchAttempts = new HashSet<>();
 
     /** The data that was not repaired, because a replica withholds its table from repairs after a long absence. */
     private final List<MissingData> withheldData = new ArrayList<>();
 
     private int mismatchedRangeCount;
 
-    /** The sequence number of the latest batch of requests. Responses with another number are stale. */
-    private int sequence;
-
-    private RepairSteps(OperationContext operation, Steps steps, Repair request) {
+    private RepairSteps(OperationContext operation, Steps steps, TopologyOperations topology, Repair request) {
         this.operation = operation;
         this.steps = steps;
+        this.topology = topology;
         this.request = request;
+        this.requests = new RepairRequests(operation, steps);
     }
 
     public static Behavior<Command> begin(
@@ -79,7 +76,23 @@ public final class RepairSteps {
             TopologyOperations topology,
             Repair request,
             RingKnowledge knowledge) {
-        return topology.awaitReplicas(knowledge, new RepairSteps(operation, steps, request)::start);
+        var repair = new RepairSteps(operation, steps, topology, request);
+        if (knowledge.view().ring().isMember(operation.node())) {
+            return repair.awaitReplicas(knowledge);
+        }
+        // A joining node has no ranges to compare, but a corrupt table would fail each attempt to join.
+        return repair.refetchTables(
+                knowledge,
+                operation.node(),
+                any -> repair.finish(),
+                later -> repair.failures.isEmpty() ? repair.start(later) : repair.finish());
+    }
+
+    private Behavior<Command> awaitReplicas(RingKnowledge knowledge) {
+        return topology.awaitReplicas(
+                knowledge,
+                this::start,
+                (later, failure) -> recover(later, failure, this::awaitReplicas, any -> finish()));
     }
 
     private Behavior<Command> start(RingKnowledge knowledge) {
@@ -87,10 +100,18 @@ public final class RepairSteps {
         if (request.movement(knowledge.view(), knowledge.keyspaces(), sources) instanceof Refusal refusal) {
             return steps.refuse(refusal);
         }
-        var sessions = RepairSession.of(request, knowledge.view().ring(), knowledge.keyspaces());
+        // Cassandra skips the ranges of a single replica, and so would complete although their only copy is corrupt.
+        var sessions = RepairSession.of(request, knowledge.view().ring(), knowledge.keyspaces()).stream()
+                .filter(session -> session.replicas().size() > 1 || refetchesTables())
+                .toList();
         steps.report("Starting repair command, repairing "
                 + sessions.stream().mapToInt(session -> session.ranges().size()).sum() + " ranges");
         return runSessions(knowledge, sessions);
+    }
+
+    private boolean refetchesTables() {
+        return operation.settings().rules().has(Improvement.REFETCHES_CORRUPT_TABLES)
+                && !request.options().isPreview();
     }
 
     private Behavior<Command> runSessions(RingKnowledge knowledge, List<RepairSession> sessions) {
@@ -99,24 +120,82 @@ public final class RepairSteps {
         }
         var session = sessions.get(0);
         Steps.Next nextSession = later -> runSessions(later, sessions.subList(1, sessions.size()));
+        Steps.OnFailure onFailure = (later, failure) -> {
+            Probe.REPAIR_FAILED.reach();
+            steps.report("Repair session failed: " + failure.reason());
+            return recover(later, failure, refetched -> runSessions(refetched, sessions), nextSession);
+        };
         for (var replica : session.replicas()) {
             if (!knowledge.view().ring().isMember(replica)) {
-                return failSession(knowledge, "Endpoint " + replica + " has left the ring", nextSession);
+                return onFailure.apply(
+                        knowledge,
+                        Failure.of(Cause.CONCURRENT_CHANGE, "Endpoint " + replica + " has left the ring", replica));
             }
-        }
-
-        var generations = new TreeMap<NodeId, Integer>();
-        for (var replica : session.replicas()) {
-            generations.put(replica, knowledge.view().generation(replica));
         }
         var groups = session.validationGroups(
                 request.options().parallelism(), knowledge.view().ring());
-        return validate(knowledge, new SessionRun(session, generations, new TreeMap<>(), nextSession), groups);
+        return validate(
+                knowledge, session, Participants.of(session.replicas(), knowledge, onFailure), groups, nextSession);
     }
 
+    /** Repeats a step that has failed on a corrupt replica, once a table of it is refetched. Records any other failure. */
+    private Behavior<Command> recover(RingKnowledge knowledge, Failure failure, Steps.Next repeat, Steps.Next giveUp) {
+        Steps.Next recordFailure = later -> {
+            failures.add(failure);
+            return giveUp.apply(later);
+        };
+        return failure.cause() == Cause.CORRUPT_REPLICA
+                ? refetchTables(knowledge, failure.nodes().get(0), repeat, recordFailure)
+                : recordFailure.apply(knowledge);
+    }
+
+    /** Refetches a replica's corrupt tables in the requested keyspaces. Continues with {@code otherwise} if none is restored. */
+    private Behavior<Command> refetchTables(
+            RingKnowledge knowledge, NodeId replica, Steps.Next onRestored, Steps.Next otherwise) {
+        if (!refetchesTables()) {
+            return otherwise.apply(knowledge);
+        }
+        return RefetchSteps.runPhase(
+                requests,
+                knowledge,
+                replica,
+                Phase.FIND,
+                Optional.empty(),
+                (later, tables) -> refetchNextTable(later, replica, tables, onRestored, otherwise),
+                (later, failure) -> {
+                    failures.add(failure);
+                    return otherwise.apply(later);
+                });
+    }
+
+    private Behavior<Command> refetchNextTable(
+            RingKnowledge knowledge,
+            NodeId replica,
+            List<CorruptTable> tables,
+            Steps.Next onRestored,
+            Steps.Next otherwise) {
+        var keyspaces = request.options().keyspaces();
+        for (var table : tables) {
+            boolean isRequested =
+                    keyspaces.isEmpty() || keyspaces.contains(table.id().keyspace());
+            if (isRequested && refetchAttempts.add(Map.entry(replica, table.id()))) {
+                Steps.Next onCompleted = later -> refetchNextTable(later, replica, tables, onRestored, onRestored);
+                Steps.OnFailure onFailure = (later, failure) -> {
+                    failures.add(failure);
+                    return refetchNextTable(later, replica, tables, onRestored, otherwise);
+                };
+                return new RefetchSteps(operation, steps, requests, replica, table.id(), onCompleted, onFailure)
+                        .begin(knowledge);
+            }
+        }
+        return otherwise.apply(knowledge);
+    }
+
+    /** Ends the repair. The first failure decides the cause, because the later ones often follow from it. */
     private Behavior<Command> finish() {
         if (!failures.isEmpty()) {
-            return steps.fail("Some repair failed: " + String.join("; ", new TreeSet<>(failures)));
+            var reasons = failures.stream().map(Failure::reason).distinct().toList();
+            return steps.fail(failures.get(0).withReason("Some repair failed: " + String.join("; ", reasons)));
         }
         var message = request.options().isPreview()
                 ? "Repair preview completed: " + mismatchedRangeCount + " ranges differ"
@@ -125,82 +204,29 @@ public final class RepairSteps {
     }
 
     /** Requests Merkle trees from the next group of replicas. After the last group, compares the trees. */
-    private Behavior<Command> validate(RingKnowledge knowledge, SessionRun run, List<List<NodeId>> groups) {
+    private Behavior<Command> validate(
+            RingKnowledge knowledge,
+            RepairSession session,
+            Participants replicas,
+            List<List<NodeId>> groups,
+            Steps.Next nextSession) {
         if (groups.isEmpty()) {
-            var exchanges = compareTrees(run.session(), run.treesByReplica());
-            return request.options().isPreview() ? run.nextSession().apply(knowledge) : sync(knowledge, run, exchanges);
+            var treesByReplica = new TreeMap<NodeId, Trees>();
+            replicas.responses().forEach((replica, response) -> treesByReplica.put(replica, (Trees) response));
+            var exchanges = compareTrees(session, treesByReplica);
+            return request.options().isPreview()
+                    ? nextSession.apply(knowledge)
+                    : sync(knowledge, session, replicas, exchanges, nextSession);
         }
-        var session = run.session();
         var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-        sequence++;
-        for (var replica : groups.get(0)) {
-            operation
-                    .actors()
-                    .repairs()
-                    .tell(new Repairs.SendRequest(replica, sequence, id -> new Validate(id, ranges), steps.self()));
-        }
-        return awaitingResponses(
-                knowledge, run, groups.get(0), later -> validate(later, run, groups.subList(1, groups.size())));
-    }
-
-    /**
-     * Waits for one response for each entry of {@code pending}, then continues with {@code next}. If a replica of the
-     * session fails, continues with the next session instead.
-     */
-    private Behavior<Command> awaitingResponses(
-            RingKnowledge knowledge, SessionRun run, List<NodeId> pending, Steps.Next next) {
-        if (pending.isEmpty()) {
-            return next.apply(knowledge);
-        }
-        return Behaviors.receive(Command.class)
-                .onMessage(RepairResponded.class, reply -> onResponse(reply, knowledge, run, pending, next))
-                .onMessage(RingChanged.class, change -> onRingChanged(change.knowledge(), run, pending, next))
-                .onMessage(Cancel.class, cancel -> {
-                    operation.actors().repairs().tell(Repairs.Abandon.INSTANCE);
-                    return steps.fail(cancel.reason());
-                })
-                .onAnyMessage(any -> Behaviors.same())
-                .build();
-    }
-
-    private Behavior<Command> onResponse(
-            RepairResponded reply, RingKnowledge knowledge, SessionRun run, List<NodeId> pending, Steps.Next next) {
-        if (reply.sequence() != sequence) {
-            return Behaviors.same(); // stale response from a session that has already failed
-        }
-        if (reply.response() instanceof RepairFailure failure) {
-            return failSession(knowledge, reply.replica() + ": " + failure.reason(), run.nextSession());
-        }
-        if (reply.response() instanceof Trees trees) {
-            run.treesByReplica().put(reply.replica(), trees);
-        }
-        var stillPending = new ArrayList<>(pending);
-        stillPending.remove(reply.replica());
-        return awaitingResponses(knowledge, run, stillPending, next);
-    }
-
-    private Behavior<Command> onRingChanged(
-            RingKnowledge knowledge, SessionRun run, List<NodeId> pending, Steps.Next next) {
-        for (var entry : run.generations().entrySet()) {
-            var replica = entry.getKey();
-            if (isDownOrRestarted(replica, entry.getValue(), knowledge)) {
-                return failSession(knowledge, "Endpoint " + replica + " died", run.nextSession());
-            }
-        }
-        return awaitingResponses(knowledge, run, pending, next);
-    }
-
-    private boolean isDownOrRestarted(NodeId replica, int generationAtStart, RingKnowledge knowledge) {
-        return !knowledge.alive(operation.node()).test(replica)
-                || knowledge.view().generation(replica) != generationAtStart;
-    }
-
-    private Behavior<Command> failSession(RingKnowledge knowledge, String reason, Steps.Next nextSession) {
-        Probe.REPAIR_FAILED.reach();
-        operation.actors().repairs().tell(Repairs.Abandon.INSTANCE);
-        steps.report("Repair session failed: " + reason);
-        failures.add(reason);
-        return nextSession.apply(knowledge);
+        var calls = groups.get(0).stream()
+                .map(replica -> new Call(replica, id -> new Validate(id, ranges)))
+                .toList();
+        return requests.send(
+                knowledge,
+                replicas,
+                calls,
+                later -> validate(later, session, replicas, groups.subList(1, groups.size()), nextSession));
     }
 
     /**
@@ -239,21 +265,18 @@ public final class RepairSteps {
     }
 
     /** Syncs all pairs concurrently, as {@code RepairJob#executeTasks} does. The first replica of a pair runs its plan. */
-    private Behavior<Command> sync(RingKnowledge knowledge, SessionRun run, List<List<Transfer>> exchanges) {
-        var pending = new ArrayList<NodeId>();
-        sequence++;
-        for (var transfers : exchanges) {
-            var first = transfers.get(0).from();
-            pending.add(first);
-            operation
-                    .actors()
-                    .repairs()
-                    .tell(new Repairs.SendRequest(
-                            first, sequence, id -> new Sync(id, request.options(), transfers), steps.self()));
-        }
-        return awaitingResponses(knowledge, run, pending, later -> {
-            reportFilled(run.session());
-            return run.nextSession().apply(later);
+    private Behavior<Command> sync(
+            RingKnowledge knowledge,
+            RepairSession session,
+            Participants replicas,
+            List<List<Transfer>> exchanges,
+            Steps.Next nextSession) {
+        var calls = exchanges.stream()
+                .map(transfers -> new Call(transfers.get(0).from(), id -> new Sync(id, request.options(), transfers)))
+                .toList();
+        return requests.send(knowledge, replicas, calls, later -> {
+            reportFilled(session);
+            return nextSession.apply(later);
         });
     }
 

@@ -46,7 +46,7 @@ public record StoreSteps(OperationContext operation, Steps steps) {
                 bytes -> steps.end(new Completed(List.of())),
                 failure -> failure.equals(Snapshots.NO_TABLE)
                         ? steps.refuseAsInvalid("the ring has no table " + scope.tables())
-                        : steps.fail(failure.reason()));
+                        : steps.fail(failure));
     }
 
     public Behavior<Command> clearSnapshot(ClearSnapshot request) {

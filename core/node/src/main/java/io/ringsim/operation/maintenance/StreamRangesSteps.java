@@ -21,7 +21,9 @@ public record StreamRangesSteps(
         OperationContext operation, Steps steps, TopologyOperations topology, StreamRanges request) {
     /** Confirms the topology first, because a node with a stale view may no longer be a replica. */
     public Behavior<Command> begin(RingKnowledge knowledge) {
-        return topology.refresh(knowledge, newest -> topology.awaitReplicas(newest, this::stream));
+        return topology.refresh(
+                knowledge,
+                newest -> topology.awaitReplicas(newest, this::stream, (later, failure) -> steps.fail(failure)));
     }
 
     private Behavior<Command> stream(RingKnowledge knowledge) {
@@ -48,14 +50,13 @@ public record StreamRangesSteps(
                 tables.stream().map(table -> new TableId(keyspace, table)).toList();
         var transfers = ((RangeMovement) plan).transfers();
         return StreamingStep.beginUnsaved(
-                steps.context(),
+                steps,
                 operation,
                 knowledge,
                 events -> new RangeStreamer.Stream(
                         operation.planId(), "Stream Ranges", transfers, Optional.empty(), tableIds, events),
                 (finished, later) -> finished.succeeded()
                         ? steps.complete(new Completed(finished.sessions()), "Streamed to " + target)
-                        : steps.end(new Operation.Failed(
-                                Operation.Failed.describe(finished.sessions()), finished.sessions())));
+                        : steps.end(new Operation.Failed(steps.failureOf(finished), finished.sessions())));
     }
 }

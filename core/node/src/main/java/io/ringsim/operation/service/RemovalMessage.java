@@ -3,9 +3,11 @@ package io.ringsim.operation.service;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.wire.WireName;
+import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A message between the coordinator of a node removal and the replicas that take over the dead node's ranges. Its
@@ -29,8 +31,14 @@ sealed interface RemovalMessage extends WireMessage {
      *
      * @param missing the data that the sender could not fetch; not counted in the wire size, because Cassandra does not
      *     send it
+     * @param failure why the sender's streams failed, if they did; not counted either
      */
-    record ReplicationDone(NodeId dead, int generation, List<MissingData> missing) implements RemovalMessage {
+    record ReplicationDone(NodeId dead, int generation, List<MissingData> missing, Optional<Operation.Failure> failure)
+            implements RemovalMessage {
+        public ReplicationDone(NodeId dead, int generation, List<MissingData> missing) {
+            this(dead, generation, missing, Optional.empty());
+        }
+
         public ReplicationDone {
             missing = List.copyOf(missing);
         }

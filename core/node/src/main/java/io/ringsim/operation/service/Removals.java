@@ -223,10 +223,13 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                             RemovalMessage.CHANNEL,
                             new RemovalMessage.ReplicationAck(confirmation.dead(), confirmation.generation()));
             operationFor(confirmation.dead(), confirmation.generation())
-                    .ifPresent(
-                            operation -> operation.tell(new Operation.Confirmed(from.peer(), confirmation.missing())));
+                    .ifPresent(operation -> operation.tell(
+                            new Operation.Confirmed(from.peer(), confirmation.missing(), confirmation.failure())));
         } else if (message instanceof RemovalMessage.ReplicationFailed failure) {
-            var cancel = new Operation.Cancel(from.peer() + " could not restore replicas: " + failure.reason());
+            var cancel = new Operation.Cancel(Operation.Failure.of(
+                    Operation.Cause.OTHER,
+                    from.peer() + " could not restore replicas: " + failure.reason(),
+                    from.peer()));
             operationFor(failure.dead(), failure.generation()).ifPresent(operation -> operation.tell(cancel));
         } else {
             // The message is a ReplicationAck from the coordinator.

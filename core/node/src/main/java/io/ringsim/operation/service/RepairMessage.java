@@ -5,11 +5,16 @@ import io.ringsim.data.TableId;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.wire.WireName;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Maintenance.CorruptTable;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A message between a repair coordinator and a replica. Its traffic is counted under the corresponding Cassandra verb.
@@ -27,13 +32,21 @@ public sealed interface RepairMessage extends WireMessage {
     long id();
 
     /** A request from the repair coordinator to a replica. */
-    sealed interface Request extends RepairMessage permits Validate, Sync {}
+    sealed interface Request extends RepairMessage permits Validate, Sync, Refetch {}
 
     /** A replica's response. {@link Trees} may be split over several messages. */
-    sealed interface Response extends RepairMessage permits Trees, Synced, Failure {}
+    sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, InProgress, Failure {}
 
-    /** Asks a replica to build Merkle trees for the ranges. */
-    record Validate(long id, KeyspaceRanges ranges) implements Request {
+    /**
+     * Asks a replica to build Merkle trees for the ranges.
+     *
+     * @param tables the only tables to validate; empty for all
+     */
+    record Validate(long id, KeyspaceRanges ranges, List<TableId> tables) implements Request {
+        public Validate(long id, KeyspaceRanges ranges) {
+            this(id, ranges, List.of());
+        }
+
         @Override
         public long wireBytes() {
             return HEADER_BYTES
@@ -47,10 +60,18 @@ public sealed interface RepairMessage extends WireMessage {
         }
     }
 
-    /** Asks a replica to stream mismatching ranges to and from another replica. */
-    record Sync(long id, RepairOptions options, List<Transfer> transfers) implements Request {
+    /**
+     * Asks a replica to stream mismatching ranges to and from another replica.
+     *
+     * @param tables the names of the only tables that the replica sends; empty for all
+     */
+    record Sync(long id, RepairOptions options, List<Transfer> transfers, List<TableId> tables) implements Request {
         public Sync {
             transfers = List.copyOf(transfers);
+        }
+
+        public Sync(long id, RepairOptions options, List<Transfer> transfers) {
+            this(id, options, transfers, List.of());
         }
 
         @Override
@@ -124,9 +145,56 @@ public sealed interface RepairMessage extends WireMessage {
         }
     }
 
-    /** Reports that a validation or sync request has failed. */
+    /** Asks a replica to run a {@link Maintenance.Refetch}. Cassandra has no such verb, so it counts as a sync request. */
+    record Refetch(long id, Maintenance.Refetch.Phase phase, Optional<CorruptTable> table) implements Request {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public String kind() {
+            return "SYNC_REQ";
+        }
+    }
+
+    /** Reports the tables that are not readable after a {@link Refetch}. */
+    record CorruptTables(long id, List<CorruptTable> tables) implements Response {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public String kind() {
+            return "SYNC_RSP";
+        }
+    }
+
+    /** Reports that a repeated request is still running. It counts as the response that it stands in for. */
+    record InProgress(long id, boolean isValidation) implements Response {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public String kind() {
+            return isValidation ? "VALIDATION_RSP" : "SYNC_RSP";
+        }
+    }
+
+    /** Reports that a request has failed, with the components of an {@link Operation.Failure}. */
     @WireName("CouldNot") // the former name of this record, which is part of the wire format
-    record Failure(long id, String reason) implements Response {
+    record Failure(long id, String reason, Operation.Cause cause, List<NodeId> nodes) implements Response {
+        public Failure(long id, String reason) {
+            this(id, reason, Operation.Cause.OTHER, List.of());
+        }
+
+        static Failure of(long id, Operation.Failure failure) {
+            return new Failure(id, failure.reason(), failure.cause(), failure.nodes());
+        }
+
         @Override
         public long wireBytes() {
             return HEADER_BYTES + (long) reason.length();

@@ -12,19 +12,27 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
+import io.ringsim.operation.Failures;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Cause;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Repair;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TopologyRules;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -32,10 +40,20 @@ import java.util.function.LongFunction;
  * a repair that this node coordinates, sends the requests and collects the responses.
  *
  * <p>A request is repeated until it is answered, as in CASSANDRA-18816. A replica ignores a request that it is running.
+ * With {@link Improvement#BOUNDED_WAITS_FOR_REPLICAS} it responds instead, and a request without any response fails.
  */
 public final class Repairs extends AbstractBehavior<Repairs.Command> {
     private static final Duration RESEND_DELAY_MIN = Duration.ofSeconds(10);
     private static final Duration RESEND_DELAY_MAX = Duration.ofMinutes(2);
+
+    /** The delay after which a request fails instead of being sent again. It ends 150 s of silence. */
+    private static final Duration LAST_RESEND_DELAY = Duration.ofSeconds(80);
+
+    /**
+     * How often a replica reports that its store is still working on a request: for three hours, which allows for the
+     * validation of a large range. A sync needs no such limit, because its streams have timeouts.
+     */
+    private static final long STORE_REPORTS_MAX = Duration.ofHours(3).dividedBy(RESEND_DELAY_MIN);
 
     /**
      * The dependencies of the repair actor.
@@ -46,6 +64,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     public record Setup(
             NodeId node,
             int generation,
+            TopologyRules rules,
             Partitioner partitioner,
             Network network,
             ActorRef<RangeStreamer.Command> streamer,
@@ -89,6 +108,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     /** Signals that the local store has built the requested Merkle trees, or has failed to build them. */
     private record Hashed(NodeId requester, long id, Maintenance.Validation outcome) implements Command {}
 
+    /** Signals that the local store has ended a phase of a refetch. */
+    private record Refetched(NodeId requester, long id, Maintenance.RefetchOutcome outcome) implements Command {}
+
     private record StreamEventReceived(RangeStreamer.Event event) implements Command {}
 
     /** An outstanding request, with the Merkle tree parts received so far. */
@@ -102,7 +124,8 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     private final Setup setup;
     private final TimerScheduler<Command> timers;
-    private final Set<Running> runningRequests = new HashSet<>();
+    /** The requests that this node is running, and how often each has been repeated. */
+    private final Map<Running, Integer> runningRequests = new HashMap<>();
 
     /** The coordinators for which this process has built a Merkle tree. */
     private final Set<NodeId> validatedFor = new TreeSet<>();
@@ -141,6 +164,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                 .onMessageEquals(Abandon.INSTANCE, this::onAbandon)
                 .onMessageEquals(Abort.INSTANCE, this::onAbort)
                 .onMessage(Hashed.class, this::onHashed)
+                .onMessage(Refetched.class, this::onRefetched)
                 .onMessage(StreamEventReceived.class, received -> onStreamEvent(received.event()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .build();
@@ -165,7 +189,15 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private Behavior<Command> onResend(Resend resend) {
-        var command = requireNonNull(pendingRequests.get(resend.id())).command();
+        var pending = requireNonNull(pendingRequests.get(resend.id()));
+        var command = pending.command();
+        if (setup.rules().has(Improvement.BOUNDED_WAITS_FOR_REPLICAS)
+                && resend.waited().equals(LAST_RESEND_DELAY)) {
+            var why =
+                    Failure.of(Cause.UNREACHABLE, "no response to a repeated request", command.replica(), setup.node());
+            completeRequest(resend.id(), pending, new Operation.RepairFailure(why));
+            return this;
+        }
         var delay = resend.waited().multipliedBy(2);
         return sendWithRetry(resend.id(), command, delay.compareTo(RESEND_DELAY_MAX) < 0 ? delay : RESEND_DELAY_MAX);
     }
@@ -197,20 +229,40 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     private void onRequest(NodeId requester, RepairMessage.Request request) {
         var key = new Running(requester, request.id());
-        if (runningRequests.contains(key)) {
+        if (runningRequests.containsKey(key)) {
+            if (setup.rules().has(Improvement.BOUNDED_WAITS_FOR_REPLICAS)) {
+                reportProgress(requester, request, runningRequests.merge(key, 1, Integer::sum));
+            }
             return;
         }
         if (request instanceof RepairMessage.Validate validate) {
-            runningRequests.add(key);
+            runningRequests.put(key, 0);
             validatedFor.add(requester);
-            validate(requester, validate);
+            var replyTo = spawnReplyForwarder(
+                    (Maintenance.Validation outcome) -> new Hashed(requester, validate.id(), outcome));
+            setup.store().tell(new Maintenance.Validate(validate.ranges(), validate.tables(), replyTo));
+        } else if (request instanceof RepairMessage.Refetch refetch) {
+            runningRequests.put(key, 0);
+            var replyTo = spawnReplyForwarder(
+                    (Maintenance.RefetchOutcome outcome) -> new Refetched(requester, refetch.id(), outcome));
+            setup.store().tell(new Maintenance.Refetch(refetch.phase(), refetch.table(), replyTo));
         } else if (validatedFor.contains(requester)) {
-            runningRequests.add(key);
+            runningRequests.put(key, 0);
             startSync(requester, (RepairMessage.Sync) request);
         } else {
             // This node has restarted since it built its trees, so the compared data may be gone. In Cassandra, a
             // restarted replica no longer knows the parent repair session.
-            send(requester, new RepairMessage.Failure(request.id(), "the node has restarted since its validation"));
+            var restart = Failure.of(Cause.NODE_DOWN, "the node has restarted since its validation", setup.node());
+            send(requester, RepairMessage.Failure.of(request.id(), restart));
+        }
+    }
+
+    private void reportProgress(NodeId requester, RepairMessage.Request request, int reportCount) {
+        if (request instanceof RepairMessage.Sync || reportCount <= STORE_REPORTS_MAX) {
+            send(requester, new RepairMessage.InProgress(request.id(), request instanceof RepairMessage.Validate));
+        } else {
+            var why = Failure.of(Cause.DISK_FAILED, "its disk has not completed the request in 3 hours", setup.node());
+            send(requester, RepairMessage.Failure.of(request.id(), why));
         }
     }
 
@@ -224,13 +276,26 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         }
     }
 
-    private void validate(NodeId requester, RepairMessage.Validate validate) {
+    private <T> ActorRef<T> spawnReplyForwarder(Function<T, Command> toCommand) {
         var self = getContext().getSelf();
-        ActorRef<Maintenance.Validation> replyTo = getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
-            self.tell(new Hashed(requester, validate.id(), outcome));
+        return getContext().spawnAnonymous(Behaviors.receiveMessage(reply -> {
+            self.tell(toCommand.apply(reply));
             return Behaviors.stopped();
         }));
-        setup.store().tell(new Maintenance.Validate(validate.ranges(), replyTo));
+    }
+
+    private Behavior<Command> onRefetched(Refetched refetched) {
+        runningRequests.remove(new Running(refetched.requester(), refetched.id()));
+        if (refetched.outcome() instanceof Maintenance.CorruptTables corrupt) {
+            send(refetched.requester(), new RepairMessage.CorruptTables(refetched.id(), corrupt.tables()));
+        } else {
+            sendFailure(refetched.requester(), refetched.id(), (Maintenance.Failed) refetched.outcome());
+        }
+        return this;
+    }
+
+    private void sendFailure(NodeId requester, long id, Maintenance.Failed failed) {
+        send(requester, RepairMessage.Failure.of(id, Failures.ofStore(failed, setup.node())));
     }
 
     private Behavior<Command> onHashed(Hashed hashed) {
@@ -239,8 +304,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             MerkleTreeAssembler.splitIntoMessages(hashed.id(), validated.trees())
                     .forEach(message -> send(hashed.requester(), message));
         } else {
-            var reason = ((Maintenance.Failed) hashed.outcome()).reason();
-            send(hashed.requester(), new RepairMessage.Failure(hashed.id(), reason));
+            sendFailure(hashed.requester(), hashed.id(), (Maintenance.Failed) hashed.outcome());
         }
         return this;
     }
@@ -250,7 +314,13 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         planCount++;
         exchangesByPlanId.put(planId, new Exchange(requester, sync.id(), new Repair(requester, sync.options())));
         setup.streamer()
-                .tell(new RangeStreamer.Stream(planId, RangeStreamer.REPAIR, sync.transfers(), streamEventAdapter));
+                .tell(new RangeStreamer.Stream(
+                        planId,
+                        RangeStreamer.REPAIR,
+                        sync.transfers(),
+                        Optional.empty(),
+                        sync.tables(),
+                        streamEventAdapter));
     }
 
     private Behavior<Command> onStreamEvent(RangeStreamer.Event event) {
@@ -267,7 +337,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                     exchange.requester(),
                     finished.succeeded()
                             ? new RepairMessage.Synced(exchange.id())
-                            : new RepairMessage.Failure(exchange.id(), Operation.Failed.describe(finished.sessions())));
+                            : RepairMessage.Failure.of(exchange.id(), Failures.ofSessions(finished.sessions())));
         }
         return this;
     }
@@ -285,11 +355,14 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                         new Operation.Trees(pending.assembler().trees()));
             }
         } else if (response instanceof RepairMessage.Failure failure) {
-            completeRequest(response.id(), pending, new Operation.RepairFailure(failure.reason()));
+            var why = new Failure(failure.cause(), failure.nodes(), failure.reason());
+            completeRequest(response.id(), pending, new Operation.RepairFailure(why));
+        } else if (response instanceof RepairMessage.CorruptTables corrupt) {
+            completeRequest(response.id(), pending, new Operation.CorruptTables(corrupt.tables()));
         } else if (response instanceof RepairMessage.Synced) {
             completeRequest(response.id(), pending, Operation.Synced.INSTANCE);
-        } else {
-            throw new IllegalStateException("unexpected repair response: " + response.kind());
+        } else { // InProgress
+            timers.startSingleTimer(response.id(), new Resend(response.id(), RESEND_DELAY_MIN), RESEND_DELAY_MIN);
         }
     }
 
@@ -305,10 +378,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         for (var entry : new TreeMap<>(pendingRequests).entrySet()) {
             var pending = entry.getValue();
             if (pending.command().replica().equals(lost.peer())) {
-                completeRequest(
-                        entry.getKey(),
-                        pending,
-                        new Operation.RepairFailure("the connection to " + lost.peer() + " was lost"));
+                var reason = "the connection to " + lost.peer() + " was lost";
+                var why = Failure.of(Cause.UNREACHABLE, reason, lost.peer(), setup.node());
+                completeRequest(entry.getKey(), pending, new Operation.RepairFailure(why));
             }
         }
         return this;

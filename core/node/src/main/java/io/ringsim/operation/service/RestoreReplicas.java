@@ -6,6 +6,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.network.Network;
+import io.ringsim.operation.Failures;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.RingKnowledge;
@@ -18,6 +20,7 @@ import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -65,6 +68,9 @@ final class RestoreReplicas {
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Setup setup;
+
+    /** Why the stream plan has failed, if it has. */
+    private Optional<Failure> failure = Optional.empty();
 
     private RestoreReplicas(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         this.context = context;
@@ -139,9 +145,13 @@ final class RestoreReplicas {
                 .onMessage(RingChanged.class, change -> streaming(change.knowledge(), gained, missing))
                 .onMessage(Streamed.class, streamed -> {
                     setup.subscriber().tell(new Removals.Streamed(new RemoveNode(setup.dead()), streamed.event()));
-                    return streamed.event() instanceof RangeStreamer.Finished finished
-                            ? confirm(knowledge, withFailedTransfers(missing, gained, finished))
-                            : Behaviors.same();
+                    if (!(streamed.event() instanceof RangeStreamer.Finished finished)) {
+                        return Behaviors.same();
+                    }
+                    failure = finished.succeeded()
+                            ? Optional.empty()
+                            : Optional.of(Failures.ofSessions(finished.sessions()));
+                    return confirm(knowledge, withFailedTransfers(missing, gained, finished));
                 })
                 .onAnyMessage(early -> Behaviors.same())
                 .build();
@@ -176,7 +186,7 @@ final class RestoreReplicas {
                         setup.node(),
                         setup.coordinator(),
                         RemovalMessage.CHANNEL,
-                        new RemovalMessage.ReplicationDone(setup.dead(), setup.generation(), missing));
+                        new RemovalMessage.ReplicationDone(setup.dead(), setup.generation(), missing, failure));
         timers.startSingleTimer(AckTimedOut.INSTANCE, ACK_TIMEOUT);
         return confirming(knowledge, missing);
     }

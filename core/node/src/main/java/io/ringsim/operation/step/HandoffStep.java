@@ -9,6 +9,7 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.spi.Handoff;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -76,15 +77,19 @@ public record HandoffStep(
             return steps.sleep(
                     POLL_INTERVAL, knowledge, later -> poll(later, hasProgressed ? remaining : atLastProgress, waited));
         }
-        return fail(remaining, waited);
+        return fail(knowledge, remaining, waited);
     }
 
-    private Behavior<Command> fail(Handoff.Remaining remaining, Duration waited) {
+    private Behavior<Command> fail(RingKnowledge knowledge, Handoff.Remaining remaining, Duration waited) {
         var remedy = isMember
                 ? "The node stays LEAVING; check its peers and its connections, and decommission it again"
                 : "The node has left the ring, and keeps trying; stop it only when it has no pending hints, or run repair";
         var reason = "for " + Amounts.duration(waited) + ", no node has taken over the writes that " + operation.node()
                 + " keeps for others (" + remaining + "). " + remedy;
-        return steps.end(new Operation.Failed(reason, sessions));
+        var nodes = new ArrayList<>(knowledge.view().ring().nodes());
+        nodes.removeIf(knowledge.alive(operation.node()));
+        var cause = nodes.isEmpty() ? Operation.Cause.OTHER : Operation.Cause.NODE_DOWN;
+        nodes.add(operation.node());
+        return steps.end(new Operation.Failed(new Operation.Failure(cause, nodes, reason), sessions));
     }
 }

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.data.Amounts;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.Failures;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cancel;
@@ -15,6 +16,7 @@ import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.DelayElapsed;
 import io.ringsim.operation.Operation.Ended;
 import io.ringsim.operation.Operation.Failed;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.MetadataReplied;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.PersistState;
@@ -23,6 +25,7 @@ import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.Operation.Step;
 import io.ringsim.operation.Operation.StoreReplied;
 import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -30,6 +33,7 @@ import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.MovementWarning;
+import io.ringsim.ring.movement.ProgressBarrier;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.schema.SchemaOutcome;
@@ -68,11 +72,17 @@ public final class Steps {
     /** A step that continues with the latest ring state. */
     public interface Next extends Function<RingKnowledge, Behavior<Command>> {}
 
+    /** The step that follows a failure, with the latest ring state. */
+    public interface OnFailure extends BiFunction<RingKnowledge, Failure, Behavior<Command>> {}
+
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final OperationContext operation;
     /** The step that follows an {@link Operation.Force} message. By default, the message is ignored. */
     private Next forcedStep = knowledge -> Behaviors.same();
+
+    /** The cancellation that has arrived while the operation streamed. */
+    private Optional<Failure> cancellation = Optional.empty();
 
     private Steps(ActorContext<Command> context, TimerScheduler<Command> timers, OperationContext operation) {
         this.context = context;
@@ -205,16 +215,19 @@ public final class Steps {
                     return next.apply(change.knowledge());
                 })
                 .onMessageEquals(DelayElapsed.INSTANCE, () -> onTimeout.apply(knowledge))
-                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> fail(cancel.why()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }
 
-    private String discoveryFailure(RingKnowledge knowledge) {
+    private Failure discoveryFailure(RingKnowledge knowledge) {
         return knowledge.up().isEmpty() || !knowledge.ringDiscovered()
-                ? "Unable to contact any seeds!"
-                : "no schema agreement with " + peersWithOtherSchema(knowledge) + " within "
-                        + Amounts.duration(discoveryTimeout());
+                ? Failure.of(Operation.Cause.UNREACHABLE, "Unable to contact any seeds!", operation.node())
+                : new Failure(
+                        Operation.Cause.OTHER,
+                        peersWithOtherSchema(knowledge),
+                        "no schema agreement with " + peersWithOtherSchema(knowledge) + " within "
+                                + Amounts.duration(discoveryTimeout()));
     }
 
     private static List<NodeId> peersWithOtherSchema(RingKnowledge knowledge) {
@@ -234,7 +247,7 @@ public final class Steps {
                 .onMessage(RingChanged.class, change -> sleeping(change.knowledge(), next))
                 .onMessageEquals(DelayElapsed.INSTANCE, () -> next.apply(knowledge))
                 .onMessageEquals(Operation.Force.INSTANCE, () -> forcedStep.apply(knowledge))
-                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> fail(cancel.why()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }
@@ -247,7 +260,7 @@ public final class Steps {
      */
     public Behavior<Command> runMaintenance(
             Function<ActorRef<Maintenance.Result>, LocalStore.Command> command, LongFunction<Behavior<Command>> next) {
-        return runMaintenance(command, next, failure -> fail(failure.reason()));
+        return runMaintenance(command, next, this::fail);
     }
 
     public Behavior<Command> runMaintenance(
@@ -264,7 +277,7 @@ public final class Steps {
                         reply -> reply.outcome() instanceof Maintenance.Done result
                                 ? next.apply(result.bytes())
                                 : onFailure.apply((Maintenance.Failed) reply.outcome()))
-                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> fail(cancel.why()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
@@ -281,6 +294,25 @@ public final class Steps {
         return awaitReply(MetadataReplied.class, knowledge, (later, reply) -> next.apply(later, reply.outcome()));
     }
 
+    /**
+     * Waits at a progress barrier, then continues with the latest ring state.
+     *
+     * @param planned the state that a node is about to take in a topology change, if any
+     */
+    public Behavior<Command> awaitBarrier(
+            ProgressBarrier barrier,
+            Optional<Endpoint> planned,
+            RingKnowledge knowledge,
+            Next next,
+            OnFailure onFailure) {
+        return askMetadata(
+                replyTo -> new MetadataRequest.PassBarrier(barrier, planned, replyTo),
+                knowledge,
+                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
+                        ? onFailure.apply(later, Failures.ofMetadata(failure, operation.node()))
+                        : next.apply(later));
+    }
+
     /** Waits for a reply, then continues with it and the latest ring state. */
     <R extends Command> Behavior<Command> awaitReply(
             Class<R> type, RingKnowledge knowledge, BiFunction<RingKnowledge, R, Behavior<Command>> next) {
@@ -288,7 +320,7 @@ public final class Steps {
                 .onMessage(type, reply -> next.apply(knowledge, reply))
                 .onMessage(RingChanged.class, change -> awaitReply(type, change.knowledge(), next))
                 .onMessageEquals(Operation.Force.INSTANCE, () -> forcedStep.apply(knowledge))
-                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> fail(cancel.why()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
@@ -296,6 +328,13 @@ public final class Steps {
     /** Schedules a {@link DelayElapsed} message after the delay. */
     public void wakeAfter(Duration delay) {
         timers.startSingleTimer(DelayElapsed.INSTANCE, delay);
+    }
+
+    /** Like {@link #wakeAfter}, but keeps a message that is already scheduled. */
+    public void ensureWakeUp(Duration delay) {
+        if (!timers.isTimerActive(DelayElapsed.INSTANCE)) {
+            wakeAfter(delay);
+        }
     }
 
     public void cancelWakeUp() {
@@ -326,7 +365,7 @@ public final class Steps {
             // A move is not resumable: Cassandra's RangeRelocator neither skips nor records the ranges that were
             // streamed.
             return StreamingStep.beginUnsaved(
-                    context,
+                    this,
                     operation,
                     change.plannedFrom(),
                     events -> new RangeStreamer.Stream(operation.planId(), name, movement.transfers(), events),
@@ -354,7 +393,7 @@ public final class Steps {
             return onNothingToStream.apply(new Completed(List.of(), movement.missing()));
         }
         return StreamingStep.begin(
-                context,
+                this,
                 operation,
                 change.plannedFrom(),
                 events -> new RangeStreamer.Stream(operation.planId(), name, remaining, events),
@@ -366,7 +405,17 @@ public final class Steps {
 
     private Behavior<Command> failStreaming(RangeStreamer.Finished finished, String remedy) {
         report("Some data streaming failed. " + remedy);
-        return end(new Failed(Failed.describe(finished.sessions()), finished.sessions()));
+        return end(new Failed(failureOf(finished), finished.sessions()));
+    }
+
+    void recordCancellation(Failure why) {
+        cancellation = Optional.of(why);
+    }
+
+    /** Returns why a stream plan has failed. The sessions of a cancelled plan do not know the cause of the cancellation. */
+    public Failure failureOf(RangeStreamer.Finished finished) {
+        var failure = Failures.ofSessions(finished.sessions());
+        return cancellation.orElse(failure).withReason(failure.reason());
     }
 
     /** Fails a bootstrap or rebuild as Cassandra 5.0 does if the node has fetched ranges before (CASSANDRA-17679). */
@@ -386,14 +435,14 @@ public final class Steps {
 
     /** Persists a stage with the node's current tokens, and waits for the write. Cannot be cancelled. */
     public Behavior<Command> persist(
-            Stage stage, Function<String, Behavior<Command>> onFailure, Supplier<Behavior<Command>> next) {
+            Stage stage, Function<Maintenance.Failed, Behavior<Command>> onFailure, Supplier<Behavior<Command>> next) {
         var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
         operation.owner().tell(new PersistState(stage, operation.record().tokens(), List.of(), Optional.of(replyTo)));
         return Behaviors.receive(Command.class)
                 .onMessage(
                         StoreReplied.class,
                         reply -> reply.outcome() instanceof Maintenance.Failed failed
-                                ? onFailure.apply(failed.reason())
+                                ? onFailure.apply(failed)
                                 : next.get())
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
@@ -493,7 +542,11 @@ public final class Steps {
 
     /** Rejects the operation with the {@link Operation.Cause} that has the same name as the kind of the refusal. */
     public Behavior<Command> refuse(Refusal refusal) {
-        return refuse(Operation.Cause.valueOf(refusal.kind().name()), refusal.reason());
+        return end(new Refused(Failures.ofRefusal(refusal, operation.node())));
+    }
+
+    public Behavior<Command> refuse(SchemaOutcome.Failure outcome) {
+        return end(new Refused(Failures.ofMetadata(outcome, operation.node())));
     }
 
     public Behavior<Command> refuse(Operation.Cause cause, String reason) {
@@ -501,7 +554,23 @@ public final class Steps {
     }
 
     public Behavior<Command> fail(String reason) {
-        return end(new Failed(reason, List.of()));
+        return fail(Failure.of(Operation.Cause.OTHER, reason));
+    }
+
+    public Behavior<Command> fail(Refusal refusal) {
+        return fail(Failures.ofRefusal(refusal, operation.node()));
+    }
+
+    public Behavior<Command> fail(SchemaOutcome.Failure outcome) {
+        return fail(Failures.ofMetadata(outcome, operation.node()));
+    }
+
+    public Behavior<Command> fail(Maintenance.Failed failed) {
+        return fail(Failures.ofStore(failed, operation.node()));
+    }
+
+    public Behavior<Command> fail(Failure why) {
+        return end(new Failed(why, List.of()));
     }
 
     public Behavior<Command> end(Outcome outcome) {

@@ -2,7 +2,6 @@ package io.ringsim.operation.step;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cancel;
@@ -28,16 +27,19 @@ import java.util.function.Function;
  * attempt streams only the rest. The plan's outcome is passed to the operation's next step.
  */
 public final class StreamingStep {
+    private final Steps steps;
     private final OperationContext operation;
     private final String plan;
     private final Consumer<List<Transfer>> saveProgress;
     private final BiFunction<Finished, RingKnowledge, Behavior<Command>> next;
 
     private StreamingStep(
+            Steps steps,
             OperationContext operation,
             String plan,
             Consumer<List<Transfer>> saveProgress,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
+        this.steps = steps;
         this.operation = operation;
         this.plan = plan;
         this.saveProgress = saveProgress;
@@ -52,7 +54,7 @@ public final class StreamingStep {
      * @param stage the stage to persist with the tokens while streaming, in case the node restarts
      */
     public static Behavior<Command> begin(
-            ActorContext<Command> context,
+            Steps steps,
             OperationContext operation,
             RingKnowledge knowledge,
             Function<ActorRef<RangeStreamer.Event>, RangeStreamer.Stream> command,
@@ -60,11 +62,12 @@ public final class StreamingStep {
             Stage stage,
             List<Token> tokens,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
-        var stream = command.apply(context.messageAdapter(RangeStreamer.Event.class, Streamed::new));
+        var stream = command.apply(steps.context().messageAdapter(RangeStreamer.Event.class, Streamed::new));
         operation.actors().streamer().tell(stream);
         Consumer<List<Transfer>> saveProgress =
                 completed -> operation.owner().tell(new PersistState(stage, tokens, completed));
-        return new StreamingStep(operation, stream.plan(), saveProgress, next).streaming(alreadyStreamed, knowledge);
+        return new StreamingStep(steps, operation, stream.plan(), saveProgress, next)
+                .streaming(alreadyStreamed, knowledge);
     }
 
     /**
@@ -73,14 +76,14 @@ public final class StreamingStep {
      * @param command builds the plan from the reply address
      */
     public static Behavior<Command> beginUnsaved(
-            ActorContext<Command> context,
+            Steps steps,
             OperationContext operation,
             RingKnowledge knowledge,
             Function<ActorRef<RangeStreamer.Event>, RangeStreamer.Stream> command,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
-        var stream = command.apply(context.messageAdapter(RangeStreamer.Event.class, Streamed::new));
+        var stream = command.apply(steps.context().messageAdapter(RangeStreamer.Event.class, Streamed::new));
         operation.actors().streamer().tell(stream);
-        return new StreamingStep(operation, stream.plan(), any -> {}, next).streaming(List.of(), knowledge);
+        return new StreamingStep(steps, operation, stream.plan(), any -> {}, next).streaming(List.of(), knowledge);
     }
 
     /** Waits for the stream plan to finish, tracking the completed transfers. */
@@ -109,6 +112,7 @@ public final class StreamingStep {
     }
 
     private Behavior<Command> onCancel(Cancel cancel) {
+        steps.recordCancellation(cancel.why());
         operation.actors().streamer().tell(new RangeStreamer.Cancel(plan, cancel.reason()));
         return Behaviors.same();
     }

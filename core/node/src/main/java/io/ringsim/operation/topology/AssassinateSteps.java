@@ -37,7 +37,7 @@ public record AssassinateSteps(
     private Behavior<Command> assassinate(RingKnowledge knowledge, int generation) {
         var plan = plan(knowledge);
         if (plan instanceof Refusal refusal) {
-            return steps.fail(refusal.reason());
+            return steps.fail(refusal);
         }
         if (knowledge.view().generation(request.node()) != generation) {
             return steps.fail(

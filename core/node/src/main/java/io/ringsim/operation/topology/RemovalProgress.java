@@ -1,5 +1,6 @@
 package io.ringsim.operation.topology;
 
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.step.PlannedChange;
 import io.ringsim.ring.NodeId;
@@ -7,17 +8,23 @@ import io.ringsim.ring.movement.MissingData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The progress of a removal at its coordinator: the replicas that have not confirmed, and the data known to be missing.
  *
  * @param unconfirmed the replicas that have not confirmed, each with the data that it may lack
  * @param missing the data that the other replicas are known to lack
+ * @param failure the first reason that a replica has given for its missing data
  */
 public record RemovalProgress(
-        PlannedChange change, SortedMap<NodeId, List<MissingData>> unconfirmed, List<MissingData> missing) {
+        PlannedChange change,
+        SortedMap<NodeId, List<MissingData>> unconfirmed,
+        List<MissingData> missing,
+        Optional<Operation.Failure> failure) {
     public RemovalProgress {
         var copy = new TreeMap<>(unconfirmed);
         copy.replaceAll((replica, data) -> List.copyOf(data));
@@ -39,15 +46,15 @@ public record RemovalProgress(
         for (var data : movement.missing()) {
             unconfirmed.getOrDefault(data.replica(), missing).add(data);
         }
-        return new RemovalProgress(change, unconfirmed, missing);
+        return new RemovalProgress(change, unconfirmed, missing, Optional.empty());
     }
 
-    RemovalProgress withConfirmation(NodeId replica, List<MissingData> reportedMissing) {
+    RemovalProgress withConfirmation(Operation.Confirmed confirmed) {
         var rest = new TreeMap<>(unconfirmed);
-        rest.remove(replica);
+        rest.remove(confirmed.peer());
         var allMissing = new ArrayList<>(missing);
-        allMissing.addAll(reportedMissing);
-        return new RemovalProgress(change, rest, allMissing);
+        allMissing.addAll(confirmed.missing());
+        return new RemovalProgress(change, rest, allMissing, failure.or(confirmed::failure));
     }
 
     /** Returns the data that is missing if the removal completes without further confirmations. */
@@ -55,5 +62,10 @@ public record RemovalProgress(
         var allMissing = new ArrayList<>(missing);
         unconfirmed.values().forEach(allMissing::addAll);
         return change.withUnplanned(allMissing, knowledge);
+    }
+
+    /** Returns the replicas that are down, and have yet to confirm. */
+    public List<NodeId> unconfirmedAndDown(Predicate<NodeId> alive) {
+        return unconfirmed.keySet().stream().filter(alive.negate()).toList();
     }
 }

@@ -6,10 +6,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cancel;
+import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Confirmed;
 import io.ringsim.operation.Operation.DelayElapsed;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.Force;
 import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.Operation.Superseded;
@@ -42,7 +44,7 @@ import java.util.Optional;
  *
  * <p>The {@link Protocol} can insert steps before each of the two announcements, such as entries of the metadata log.
  *
- * <p>If a gaining node dies, the removal waits until it is forced. If the coordinator stops, the dead node stays
+ * <p>If a gaining node dies, a gossiped removal waits until it is forced, and a logged one fails. If the coordinator stops, the dead node stays
  * REMOVING and any member can remove it again. Data for which the plan has no source does not block the removal, and is listed
  * in the outcome. Any other missing data fails a logged removal; as in Cassandra, it does not fail a gossiped one.
  *
@@ -132,7 +134,7 @@ public final class RemoveNodeSteps {
                         DelayElapsed.INSTANCE,
                         () -> topology.refresh(knowledge, later -> protocol.start(later, generation, progress)))
                 .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, progress))
-                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.why()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }
@@ -140,7 +142,8 @@ public final class RemoveNodeSteps {
     /** Continues unless the dead node has come back. */
     public Behavior<Command> ifStillDead(RingKnowledge knowledge, int generation, Steps.Next next) {
         return knowledge.view().generation(dead) != generation || knowledge.up().contains(dead)
-                ? steps.fail("Endpoint " + dead + " generation changed while trying to remove it")
+                ? steps.fail(Failure.of(
+                        Cause.NODE_ALIVE, "Endpoint " + dead + " generation changed while trying to remove it", dead))
                 : next.apply(knowledge);
     }
 
@@ -167,6 +170,7 @@ public final class RemoveNodeSteps {
     public Behavior<Command> awaitingConfirmations(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         return Behaviors.receive(Command.class)
                 .onMessage(Confirmed.class, confirmed -> onConfirmed(confirmed, knowledge, generation, progress))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> failIfReplicaIsDown(knowledge, progress))
                 .onMessage(
                         RingChanged.class,
                         change -> maybeEndRemoval(change.knowledge(), generation)
@@ -175,9 +179,16 @@ public final class RemoveNodeSteps {
                         Superseded.class,
                         superseded -> deferToCoordinator(knowledge, generation, progress, superseded.coordinator()))
                 .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, progress))
-                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.why()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
+    }
+
+    private Behavior<Command> failIfReplicaIsDown(RingKnowledge knowledge, RemovalProgress progress) {
+        var down = progress.unconfirmedAndDown(knowledge.alive(operation.node()));
+        var reason = down + " must fetch ranges of " + dead + ", but stayed down. " + dead
+                + " stays REMOVING; start or remove " + down + ", and run the removal again";
+        return down.isEmpty() ? Behaviors.same() : steps.fail(new Refusal(Refusal.Kind.NODE_DOWN, reason, down));
     }
 
     private Behavior<Command> onConfirmed(
@@ -185,8 +196,7 @@ public final class RemoveNodeSteps {
         if (!progress.unconfirmed().containsKey(confirmed.peer())) {
             return Behaviors.same();
         }
-        return finishOrAwaitConfirmations(
-                knowledge, generation, progress.withConfirmation(confirmed.peer(), confirmed.missing()));
+        return finishOrAwaitConfirmations(knowledge, generation, progress.withConfirmation(confirmed));
     }
 
     private Behavior<Command> deferToCoordinator(
@@ -205,8 +215,10 @@ public final class RemoveNodeSteps {
             int coordinatorGeneration) {
         if (!knowledge.up().contains(coordinator)
                 || knowledge.view().generation(coordinator) != coordinatorGeneration) {
-            return steps.fail(
-                    coordinator + " took over the removal of " + dead + " and is down; run the removal again");
+            return steps.fail(Failure.of(
+                    Cause.NODE_DOWN,
+                    coordinator + " took over the removal of " + dead + " and is down; run the removal again",
+                    coordinator));
         }
         return Behaviors.receive(Command.class)
                 .onMessage(
@@ -218,7 +230,7 @@ public final class RemoveNodeSteps {
                         Superseded.class,
                         superseded -> deferToCoordinator(knowledge, generation, progress, superseded.coordinator()))
                 .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, progress))
-                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.why()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }

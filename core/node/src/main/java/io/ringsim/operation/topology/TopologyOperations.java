@@ -50,5 +50,5 @@ public interface TopologyOperations {
     Behavior<Command> confirmView(RingKnowledge knowledge, Next next);
 
     /** Continues once the replicas of this node's ranges are ready for a repair or a rebuild. */
-    Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next);
+    Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next, Steps.OnFailure onFailure);
 }

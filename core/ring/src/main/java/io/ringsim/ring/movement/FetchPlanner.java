@@ -133,7 +133,8 @@ record FetchPlanner(
                 message + source
                         + ", which loses " + range + " of keyspace " + keyspace.name() + "). Start " + source
                         + ", or remove it if it will not return",
-                choice.rules());
+                choice.rules(),
+                source);
     }
 
     private Refusal noSource(TokenRange range) {
@@ -144,6 +145,9 @@ record FetchPlanner(
                         + (replicationFactor() == 1
                                 ? " with RF=1. Ensure this keyspace contains replicas in the source datacenter."
                                 : ": none of its replicas " + strategy().replicas(before, range.right())
-                                        + " is available as a source"));
+                                        + " is available as a source"),
+                strategy().replicas(before, range.right()).stream()
+                        .filter(choice.alive().negate())
+                        .toList());
     }
 }

@@ -64,6 +64,11 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
         return new ProgressBarrier(new TreeSet<>(), ifUp, groups);
     }
 
+    /** Returns the barrier that only one node must confirm. */
+    public static ProgressBarrier ofNode(NodeId node) {
+        return new ProgressBarrier(new TreeSet<>(List.of(node)), new TreeSet<>(), new LinkedHashSet<>());
+    }
+
     /** Returns the barrier that waits for the live nodes that gain ranges. */
     public static ProgressBarrier ofGaining(TokenRing before, TokenRing after, List<Keyspace> keyspaces) {
         var gaining = new TreeSet<NodeId>();

@@ -44,7 +44,7 @@ public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dea
                 var replicas =
                         keyspace.replication().replicas(ring, transfer.range().right());
                 transfers.addAll(additionalTransfers(transfer, replicas));
-                if (lacksSources(replicas) || lacksSources(localReplicas(replicas, keyspace.replication()))) {
+                if (lacksSources(replicas, keyspace.replication())) {
                     undersourced.add(transfer);
                 }
             }
@@ -54,14 +54,31 @@ public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dea
         return new RangeMovement(movement.node(), transfers, missing, movement.warnings());
     }
 
+    /**
+     * Returns the sources from which a member that has lost its data fetches one of its own ranges. Returns none if too
+     * few replicas are available.
+     */
+    public List<NodeId> sourcesForOwnRange(List<NodeId> replicas, ReplicationStrategy strategy) {
+        return lacksSources(replicas, strategy) ? List.of() : nearestSources(dead, replicas);
+    }
+
     /** Returns the transfers of the same range from the nearest live replicas, other than the planned source. */
     private List<Transfer> additionalTransfers(Transfer planned, List<NodeId> replicas) {
-        var liveReplicas = replicas.stream().filter(this::isSource).toList();
-        return Proximity.BY_LOCATION.sort(planned.to(), liveReplicas, this::location).stream()
-                .limit(requiredSourceCount(replicas))
+        return nearestSources(planned.to(), replicas).stream()
                 .filter(source -> !source.equals(planned.from()))
                 .map(source -> new Transfer(planned.keyspace(), planned.range(), source, planned.to()))
                 .toList();
+    }
+
+    private List<NodeId> nearestSources(NodeId receiver, List<NodeId> replicas) {
+        var liveReplicas = replicas.stream().filter(this::isSource).toList();
+        return Proximity.BY_LOCATION.sort(receiver, liveReplicas, this::location).stream()
+                .limit(requiredSourceCount(replicas))
+                .toList();
+    }
+
+    private boolean lacksSources(List<NodeId> replicas, ReplicationStrategy strategy) {
+        return lacksSources(replicas) || lacksSources(localReplicas(replicas, strategy));
     }
 
     private long requiredSourceCount(List<NodeId> replicas) {

@@ -77,6 +77,9 @@ final class AdminResponsePrinter {
         }
         if (!isCompleted) {
             shell.printErr(summary);
+            if (result.has("remedy")) {
+                shell.printErr("Remedy: " + result.path("remedy").asText());
+            }
             return ExitCode.FAILED;
         }
         return ExitCode.OK;

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * is formatted as a table whose headings are the names of the JSON fields.
  */
 final class AdminResults {
-    private static final List<String> OUTCOME_FIELDS = List.of("schema", "outcome", "reason");
+    private static final List<String> OUTCOME_FIELDS =
+            List.of("schema", "outcome", "reason", "cause", "atFault", "remedy");
 
     private AdminResults() {}
 

@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 final class ResultsPrinter {
     private static final int FAILURES_SHOWN = 20;
     private static final int OTHER_SEEDS_SHOWN = 12;
+    private static final int WRAP_WIDTH = 120;
     private static final String REQUESTS_NOTE =
             "Each retry counts here. clients.error_rate also counts the requests that found no node to connect to.\n\n";
 
@@ -114,10 +115,15 @@ final class ResultsPrinter {
     /** Prints the failures and regressions, the table and the notes. */
     void print(SuiteResult suite, ResultTable table) {
         var boundaries = table.boundaries();
-        boundaries.forEach(boundary -> out.print(boundary + "\n"));
+        boundaries.forEach(boundary -> printWrapped(boundary));
         printFindings(suite, /* isSearch= */ !boundaries.isEmpty());
-        printTable(table);
-        suite.notes().forEach(note -> out.print(note + "\n"));
+        // A search in which no value passes has the most to say, so it omits the blank lines.
+        printTable(table, !boundaries.isEmpty() && !suite.hasPassInEachFile() ? "" : "\n");
+        suite.notes().forEach(this::printWrapped);
+    }
+
+    private void printWrapped(String line) {
+        out.print(terminal.wrap(line, "  ", WRAP_WIDTH) + "\n");
     }
 
     void printTotals(SuiteResult suite) {
@@ -133,11 +139,14 @@ final class ResultsPrinter {
      */
     private void printFindings(SuiteResult suite, boolean isSearch) {
         var failureCounts = new LinkedHashMap<String, Integer>();
-        for (var finding : suite.findings()) {
-            String heading = "\n" + terminal.paint(Color.RED, finding.heading());
+        var groups = suite.findings().stream()
+                .collect(Collectors.groupingBy(ResultsPrinter::likenessOf, LinkedHashMap::new, Collectors.toList()));
+        for (var alike : groups.values()) {
+            var finding = alike.get(0);
+            String heading = terminal.paint(Color.RED, finding.heading());
             var failure = finding.failure();
             if (failure.isEmpty()) {
-                out.print(heading + "\n" + finding.text().indent(2));
+                out.print("\n" + heading + "\n" + finding.text().indent(2));
                 continue;
             }
             if (isSearch && failure.get().missedBound().isPresent()) {
@@ -145,8 +154,10 @@ final class ResultsPrinter {
             }
             int failureCount = failureCounts.merge(finding.scenario().name(), 1, Integer::sum);
             if (failureCount <= FAILURES_SHOWN) {
-                out.print(heading + ", " + finding.text() + "\n"
-                        + String.join("\n", failure.get().commands()).indent(2)
+                out.print(isSearch ? "" : "\n");
+                printWrapped(heading + ", " + finding.text() + formatOtherVariants(alike));
+                failure.get().remedy().ifPresent(remedy -> printWrapped("  Remedy: " + remedy));
+                out.print(String.join("\n", failure.get().commands()).indent(2)
                         + formatOtherSeeds(failure.get().seeds()));
             }
         }
@@ -159,9 +170,26 @@ final class ResultsPrinter {
         }
     }
 
-    void printTable(ResultTable table) {
+    /** Returns a key that is equal for the variants of one file that fail alike. */
+    private static Object likenessOf(SuiteResult.Finding finding) {
+        return finding.failure()
+                .<Object>map(failure -> List.of(finding.scenario().file(), failure.pattern(), failure.missedBound()))
+                .orElse(finding);
+    }
+
+    private static String formatOtherVariants(List<SuiteResult.Finding> alike) {
+        return alike.size() == 1
+                ? ""
+                : alike.stream()
+                        .skip(1)
+                        .map(finding ->
+                                String.join(" ", finding.scenario().variant().values()))
+                        .collect(Collectors.joining(", ", " (likewise ", ")"));
+    }
+
+    void printTable(ResultTable table, String gap) {
         if (isText && !table.isEmpty()) {
-            out.print("\n" + terminal.fit(TextTable.of(table.toTextTable(this::outcomes))) + "\n");
+            out.print(gap + terminal.fit(TextTable.of(table.toTextTable(this::outcomes))) + gap);
             table.legend().forEach(line -> out.print(line + "\n"));
         } else if (isText) {
             out.print("\n");

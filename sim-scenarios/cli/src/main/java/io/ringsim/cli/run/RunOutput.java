@@ -36,7 +36,7 @@ record RunOutput(
         if (isSweep || hasBaseline) {
             printer.print(suite, table);
         } else if (!metrics.isEmpty()) {
-            printer.printTable(table);
+            printer.printTable(table, "\n");
         }
         if (isSuite || hasBaseline) {
             printer.printTotals(suite);

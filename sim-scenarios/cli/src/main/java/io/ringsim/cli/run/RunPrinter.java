@@ -94,9 +94,16 @@ final class RunPrinter {
     private String headline(RunResult result) {
         var profile = result.profile()
                 .map(name -> (name.equals(Profile.RINGSIM.toString()) ? "profile " : "Cassandra ") + name + ", ");
-        return result.scenario() + ": " + shell.terminal().verdict(result.outcome())
+        var line = result.scenario() + ": " + shell.terminal().verdict(result.outcome())
                 + (result.summary().isEmpty() ? "" : ", " + result.summary()) + " (" + profile.orElse("") + "seed "
-                + result.seed() + ")\n";
+                + result.seed() + ")";
+        if (result.failedOperation().isEmpty()) {
+            return line + "\n";
+        }
+        return wrapLine(line, /* indent= */ 2)
+                + result.remedy()
+                        .map(remedy -> wrapLine("  Remedy: " + remedy, /* indent= */ 2))
+                        .orElse("");
     }
 
     /** Lists the expectations, and the failed invariants that the headline does not name. */

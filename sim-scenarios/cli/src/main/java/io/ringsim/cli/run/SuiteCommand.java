@@ -62,6 +62,13 @@ public final class SuiteCommand {
                 Scenario suite = ScenarioFiles.read(name, List.of(), new Problems(), shell);
                 rows.add(new Row(name, suite.ring().nodes().size(), suite.description()));
             }
+            for (String name : Suites.GENERATED_SUITES) {
+                var cells = Suites.members(name);
+                var first = ScenarioFiles.read(cells.get(0), List.of(), new Problems(), shell);
+                var description = cells.size() + " scenarios that each cross an operation with a fault, such as "
+                        + first.name() + ".";
+                rows.add(new Row(name, first.ring().nodes().size(), description));
+            }
             var table = DataTable.of(rows)
                     .text("Suite", Row::name)
                     .csv("name")

@@ -5,9 +5,12 @@ import io.ringsim.input.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -112,7 +115,21 @@ final class Suites {
             "cassandra-pitfalls/source-stops-restarted",
             "cassandra-pitfalls/source-stops-paused");
 
+    /** The suites whose scenarios {@link FaultMatrix} generates. They are too many to list. */
+    static final List<String> GENERATED_SUITES = List.of("operations-under-faults", "more-operations-under-faults");
+
     private Suites() {}
+
+    /** Returns the generated scenarios by name, if the name is that of a generated suite or of its member. */
+    private static Map<String, String> generated(String name) {
+        return GENERATED_SUITES.contains(name.replaceFirst("/.*", "")) ? Generated.SCENARIOS : Collections.emptyMap();
+    }
+
+    /** Delays the generation until a command needs it. */
+    private static final class Generated {
+        static final Map<String, String> SCENARIOS =
+                FaultMatrix.generate(read("/io/ringsim/cli/", "operations-under-faults"));
+    }
 
     static List<String> names() {
         return Stream.concat(SINGLE_SCENARIOS.stream(), SUITE_MEMBERS.stream()).toList();
@@ -120,7 +137,7 @@ final class Suites {
 
     /** Returns the scenarios of the multi-scenario suite with this name, or just the name if there is no such suite. */
     static List<String> members(String name) {
-        var members = SUITE_MEMBERS.stream()
+        var members = Stream.concat(SUITE_MEMBERS.stream(), generated(name).keySet().stream())
                 .filter(member -> member.startsWith(name + "/"))
                 .toList();
         return members.isEmpty() ? List.of(name) : members;
@@ -141,21 +158,25 @@ final class Suites {
 
     private static Optional<String> closestName(String name) {
         var suites = SUITE_MEMBERS.stream().map(member -> member.replaceFirst("/.*", ""));
-        var candidates = Stream.concat(names().stream(), suites)
+        var candidates = Stream.of(names().stream(), suites, GENERATED_SUITES.stream())
+                .flatMap(Function.identity())
                 .filter(candidate -> !candidate.equals(name))
                 .toList();
         return Suggestion.findClosest(name, candidates);
     }
 
     static Optional<Source> source(String name) {
-        if (!names().contains(name)) {
-            return Optional.empty();
-        }
-        try (InputStream stream = Suites.class.getResourceAsStream(FOLDER + name + ".yaml")) {
+        return names().contains(name)
+                ? Optional.of(read(FOLDER, name))
+                : Optional.ofNullable(generated(name).get(name)).map(text -> Source.of(name + ".yaml", text));
+    }
+
+    private static Source read(String folder, String name) {
+        try (InputStream stream = Suites.class.getResourceAsStream(folder + name + ".yaml")) {
             if (stream == null) {
                 throw new IllegalStateException("suite " + name + " is missing from the jar");
             }
-            return Optional.of(Source.fromBytes(name + ".yaml", stream.readAllBytes()));
+            return Source.fromBytes(name + ".yaml", stream.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -174,7 +195,7 @@ final class Suites {
     static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return names().iterator();
+            return Stream.concat(names().stream(), GENERATED_SUITES.stream()).iterator();
         }
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.file.PluginJars;
 import io.ringsim.gossip.cassandra.PacketFields;
@@ -16,6 +17,7 @@ import io.ringsim.input.Units;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.Report;
 import io.ringsim.report.StoredRun;
+import io.ringsim.report.StreamTable;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.trace.MessageTrace;
 import io.ringsim.trace.TraceRow;
@@ -41,8 +43,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "The command replays the run to capture the messages. A key selects its reads, writes and Paxos rounds, and the"
-                    + " range reads, streamed files and repairs that cover it. Session names are listed in streams.csv in"
-                    + " the run folder. Write timestamps and ballots are shown as the time since the start of the run."
+                    + " range reads, streamed files and repairs that cover it. Without a subject, the stream sessions"
+                    + " are listed first, with their names and outcomes. Write timestamps and ballots are shown as the time since the start of the run."
                     + " A session is grouped by phase, with the state changes of both ends.",
             "",
             "Examples:",
@@ -170,6 +172,13 @@ public final class TraceCommand implements Callable<Integer> {
         }
         var messages = trace.rows();
         if (diagramFile.isEmpty()) {
+            var sessions = StreamTable.overview(stored.result());
+            if (subjects.isEmpty()
+                    && !showsRound
+                    && output.format() == Format.TEXT
+                    && !sessions.rows().isEmpty()) {
+                shell.out().print(TextTable.of(sessions) + "\n");
+            }
             print(messages);
         } else {
             String title = scenario.name() + ", seed " + stored.result().seed()

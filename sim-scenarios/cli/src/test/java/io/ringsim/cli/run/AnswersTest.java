@@ -53,6 +53,45 @@ class AnswersTest {
                 .startsWith("node,start_ms,capacity_bytes,used_bytes,data_bytes,incoming_bytes,");
     }
 
+    private static final String FULL_DISK =
+            "timeline=[{ at: 1s, do: bootstrap, node: n6 }, { when: n6 streams, fault: disk-full, node: n6 }]";
+
+    @Test
+    void aFailedOperationIsPrintedOnceWithItsRemedy() throws IOException {
+        var out = run("--set", FULL_DISK, "--set", "expect=[]").out();
+        var expected = run("--set", FULL_DISK, "--set", "expect=[{ operation: bootstrap n6, outcome: failed }]")
+                .out();
+
+        assertThat(out)
+                .containsOnlyOnce("the disk of n6 is full")
+                .contains("Remedy: ")
+                .doesNotContain("check:", "Stream failed");
+        assertThat(out.lines().takeWhile(line -> !line.isEmpty()))
+                .hasSizeLessThan(4)
+                .allMatch(line -> line.length() <= 100);
+        assertThat(expected).contains("ok  bootstrap n6 fails").containsOnlyOnce("the disk of n6 is full");
+    }
+
+    @Test
+    void variantsThatFailAlikeArePrintedOnce() throws IOException {
+        var out = run("--set", FULL_DISK, "--set", "expect=[]", "--vary", "model.disk.capacity=1GiB,2GiB,3GiB")
+                .out();
+
+        assertThat(out).containsOnlyOnce("the disk of n6 is full").contains("2GiB, 3GiB)");
+    }
+
+    @Test
+    void theSummaryAndTheTraceCountARetryOnce() throws IOException {
+        var timeline = "timeline=[{ at: 1s, fault: corrupt-file, node: n2 }, { at: 2s, do: decommission, node: n2 }]";
+
+        assertThat(run("--set", timeline, "--set", "expect=[]").out())
+                .containsPattern("Streaming +3 sessions, \\d+ files, 1 retry; ");
+        assertThat(CommandResult.with("trace", folder.resolve("latest").toString())
+                        .out())
+                .startsWith("Session")
+                .containsPattern("op1-s3 .* COMPLETE");
+    }
+
     @Test
     void diskSpaceHasANode() throws IOException {
         var result = run("--set", "expect=[{ disk_used.peak: 50%, node: n5 }, { node.n1.disk_used.end: 200MiB }]");

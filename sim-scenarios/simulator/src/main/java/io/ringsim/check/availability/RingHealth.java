@@ -40,7 +40,7 @@ public final class RingHealth implements RingObserver {
 
     /** The impacts that do not keep a ring from settling. A stopped node is known from its own timeline. */
     private static final Set<Impact> HARMLESS_IMPACTS =
-            EnumSet.of(Impact.NONE, Impact.STOPPED, Impact.CORRUPTION, Impact.STREAM_MESSAGES);
+            EnumSet.of(Impact.NONE, Impact.STOPPED, Impact.CORRUPTION, Impact.SENT_FILES, Impact.STREAM_MESSAGES);
 
     private final RingInspector ring;
     private final FaultHistory faults;

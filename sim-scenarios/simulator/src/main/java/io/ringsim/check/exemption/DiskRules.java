@@ -28,7 +28,7 @@ public record DiskRules(RingInspector ring, FaultHistory faults) {
         return holders.stream()
                 .filter(holder -> faults.anyMatch(fault -> fault.hadImpactOn(Impact.FILES, holder)))
                 .findFirst()
-                .map(holder -> Rule.CORRUPT_FILE.because("a fault corrupted files of " + holder));
+                .map(holder -> Rule.BIT_ROT.because("a fault corrupted files of " + holder));
     }
 
     /**

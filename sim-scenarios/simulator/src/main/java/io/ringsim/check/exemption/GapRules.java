@@ -51,7 +51,7 @@ final class GapRules {
         for (var loss : history.losses().all()) {
             if (loss.kind() == Loss.Kind.POWER_LOSS) {
                 maybeAddUnsyncedWriteGap(loss);
-            } else if (loss.kind() == Loss.Kind.DISK_LOSS) {
+            } else if (loss.hasEmptied(partition)) {
                 maybeAddLostDiskGap(loss);
             }
         }
@@ -86,7 +86,7 @@ final class GapRules {
         }
     }
 
-    /** Adds the gap of a replica that lost its disk, and can only get back what the other replicas have. */
+    /** Adds the gap of a replica that lost its disk or table, and can only get back what the other replicas have. */
     private void maybeAddLostDiskGap(Loss loss) {
         var replicas = rings.replicasAt(loss.at(), partition);
         if (replicas.contains(loss.node())) {

@@ -226,8 +226,8 @@ public final class ReplicaRules {
     }
 
     private Optional<Exemption> lostDisk(AcknowledgedWrite write, NodeId node) {
-        return history.losses().lossesSince(node, Loss.Kind.DISK_LOSS, write.began()).stream()
-                .findFirst()
+        return history.losses()
+                .findEmptying(node, write.partition(), write.began())
                 .map(loss -> Rule.LOST_DISK.because(loss.toString()));
     }
 
@@ -319,7 +319,7 @@ public final class ReplicaRules {
     private boolean wasInFlight(AcknowledgedWrite write, NodeId replica, Loss loss) {
         boolean needsHint = !write.acknowledgedBy().contains(replica) || dependsOnStreaming(write, replica);
         return needsHint
-                && loss.kind() != Loss.Kind.DISK_LOSS
+                && (loss.kind() == Loss.Kind.STOP || loss.kind() == Loss.Kind.POWER_LOSS)
                 && write.coordinator().equals(Optional.of(loss.node()))
                 && loss.blockedSince().compareTo(hintDeadline(write)) <= 0
                 && loss.keptHints().stream().noneMatch(isOwedTo(write, replica));
@@ -566,7 +566,7 @@ public final class ReplicaRules {
 
     /** Returns whether a node has replicated the write's key from a time until now, on the same disk. */
     private boolean wasReplica(AcknowledgedWrite write, NodeId node, Duration since) {
-        return history.losses().lossesSince(node, Loss.Kind.DISK_LOSS, since).isEmpty()
+        return history.losses().findEmptying(node, write.partition(), since).isEmpty()
                 && rings.replicasSince(since, write.partition()).stream().allMatch(replicas -> replicas.contains(node));
     }
 

@@ -13,11 +13,11 @@ public enum Rule {
     /** A power loss under periodic commit log sync has destroyed a copy of a recent write. */
     UNSYNCED_WRITE,
 
-    /** A disk was replaced with an empty one. */
+    /** A disk was replaced with an empty one, or a repair set aside a corrupt table. */
     LOST_DISK,
 
     /** A fault has corrupted files of the node, or of a node from which it streamed. */
-    CORRUPT_FILE,
+    BIT_ROT,
 
     /** A node deleted a key while it was not one of its replicas. */
     FORMER_REPLICA,

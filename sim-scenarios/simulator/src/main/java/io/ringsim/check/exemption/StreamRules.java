@@ -8,6 +8,7 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TopologyRules;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.time.Duration;
 import java.util.Collection;
@@ -41,6 +42,9 @@ public record StreamRules(
     /** The impacts that lose or delay any message on their links. */
     private static final Set<Impact> PACKET_IMPACTS =
             EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.BANDWIDTH);
+
+    private static final Set<FailureCause> CAUSES_OF_BROKEN_CHANNEL =
+            EnumSet.of(FailureCause.CONNECTION, FailureCause.STALLED, FailureCause.OTHER);
 
     /**
      * The time during which an operation ran.
@@ -118,19 +122,29 @@ public record StreamRules(
     }
 
     /**
-     * Excuses a session on a link that corrupted data. The receiver requests corrupt data again, so corruption explains
+     * Excuses a session whose data a fault corrupted in transit. The receiver requests corrupt data again, so corruption explains
      * only a failure that names corrupt data as its cause, or a broken data channel.
      */
     private Optional<Exemption> corruptTransfer(Failure session) {
-        boolean hasBrokenChannel = usesDataChannels && session.causes().equals(EnumSet.of(FailureCause.OTHER));
+        boolean hasBrokenChannel = usesDataChannels
+                && !session.causes().isEmpty()
+                && CAUSES_OF_BROKEN_CHANNEL.containsAll(session.causes());
         if (!session.causes().contains(FailureCause.CORRUPT_TRANSFER) && !hasBrokenChannel) {
             return Optional.empty();
         }
-        return excuseByFault(
-                Rule.CORRUPT_TRANSFER,
-                fault -> fault.impact() == Impact.CORRUPTION
-                        && wasActiveDuring(fault, session)
-                        && fault.isOnLink(session.node(), session.peer()));
+        return excuseByFault(Rule.CORRUPT_TRANSFER, fault -> corruptedContent(fault, session));
+    }
+
+    private static boolean corruptedContent(Period fault, Failure session) {
+        if (fault.impact() == Impact.SENT_FILES) {
+            return session.causes().contains(FailureCause.CORRUPT_TRANSFER)
+                    && fault.startedAt().compareTo(session.failedAt()) <= 0
+                    && fault.hasMatchedSince(session.openedAt())
+                    && containsEndOf(fault.target().nodes(), session);
+        }
+        return fault.impact() == Impact.CORRUPTION
+                && wasActiveDuring(fault, session)
+                && fault.isOnLink(session.node(), session.peer());
     }
 
     /** Excuses a checksum failure if an end may have a file that a fault damaged at any earlier time. */
@@ -146,11 +160,17 @@ public record StreamRules(
                         && containsEndOf(holdersOfFiles(fault), session));
     }
 
-    /** Excuses a full disk. The scenario sets the capacity, so a disk can fill up without any fault. */
-    private static Optional<Exemption> diskTooSmall(Failure session) {
-        return session.causes().contains(FailureCause.NO_SPACE)
-                ? Optional.of(Rule.DISK_TOO_SMALL.because("a disk had reached its capacity"))
-                : Optional.empty();
+    /**
+     * Excuses a full disk. The scenario sets the capacity, so a disk can fill up without any fault. A disk that a fault
+     * has filled must recover when the fault ends.
+     */
+    private Optional<Exemption> diskTooSmall(Failure session) {
+        boolean wasFilledByFault = faults.anyMatch(fault -> fault.kind().equals(DiskFull.NAME)
+                && fault.startedAt().compareTo(session.failedAt()) <= 0
+                && containsEndOf(fault.target().nodes(), session));
+        return Rule.DISK_TOO_SMALL.when(
+                session.causes().contains(FailureCause.NO_SPACE) && !wasFilledByFault,
+                "a disk had reached its capacity");
     }
 
     /**

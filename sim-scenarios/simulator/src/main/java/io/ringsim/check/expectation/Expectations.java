@@ -45,6 +45,7 @@ public final class Expectations {
             "within",
             "state",
             "outcome",
+            "at_fault",
             "workload",
             "type",
             "consistency",

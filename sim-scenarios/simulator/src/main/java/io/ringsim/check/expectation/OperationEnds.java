@@ -4,6 +4,7 @@ import static io.ringsim.check.expectation.ExpectationKind.key;
 
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Suggestion;
+import io.ringsim.operation.Operation;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -13,6 +14,7 @@ import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.FormKey;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.verdict.FailedOperation;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
@@ -25,8 +27,10 @@ import java.util.Optional;
  *
  * @param operation the name, as returned by {@link OperatorAction#name()}
  * @param within the time limit, measured from the start of the operation
+ * @param atFault a node that the failure must name
  */
-public record OperationEnds(String operation, NodeId node, Outcome outcome, Optional<Duration> within)
+public record OperationEnds(
+        String operation, NodeId node, Outcome outcome, Optional<Duration> within, Optional<NodeId> atFault)
         implements Expectation {
     static final String KEY = "operation";
 
@@ -35,12 +39,19 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
             .withCheck(Subject::requireStep);
     private static final KeyType<Outcome> OUTCOME = KeyType.oneOf("outcome", List.of(Outcome.values()), Outcome::word);
     private static final Form<OperationEnds> FORM = Form.of(
-            (subject, outcome, within) -> new OperationEnds(subject.operation, subject.node, outcome, within),
+            (subject, outcome, within, atFault) ->
+                    new OperationEnds(subject.operation, subject.node, outcome, within, atFault),
             key(KEY, SUBJECT).asField(ends -> new Subject(ends.operation, ends.node)),
             FormKey.required("outcome", OUTCOME, "use outcome: completed").asField(OperationEnds::outcome),
-            TimeLimits.WITHIN.asField(OperationEnds::within));
+            TimeLimits.WITHIN.asField(OperationEnds::within),
+            FormKey.optional("at_fault", KeyType.NODE).asField(OperationEnds::atFault));
     static final ExpectationKind<OperationEnds> KIND =
             new ExpectationKind<>(OperationEnds.class, FORM.withCheck(OperationEnds::rejectTimeLimitIfUnfinished));
+
+    /** Creates an expectation that accepts any node at fault. */
+    public OperationEnds(String operation, NodeId node, Outcome outcome, Optional<Duration> within) {
+        this(operation, node, outcome, within, Optional.empty());
+    }
 
     /** An operation and its node: {@code bootstrap n7}. */
     private record Subject(String operation, NodeId node) {
@@ -108,7 +119,9 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
 
     @Override
     public Finding evaluate(Observations run) {
-        var name = operation + " " + node + " is " + outcome.word() + TimeLimits.format(within);
+        var name = title(operation, node, outcome)
+                + atFault.map(culprit -> " because of " + culprit).orElse("")
+                + TimeLimits.format(within);
         var attempts = run.startedOperations(operation, node);
         for (var attempt : attempts) {
             if (endedAsExpected(attempt, run)) {
@@ -126,6 +139,18 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         var detail =
                 attempts.isEmpty() ? "the operation never started" : describe(attempts.get(attempts.size() - 1), run);
         return new Finding(name, /* holds= */ false, isOpen, detail).withDecisionTime(decisionTime(attempts));
+    }
+
+    /** Returns the start of the name of an expectation, such as {@code bootstrap n7 fails}. */
+    public static String title(String operation, NodeId node, Outcome outcome) {
+        var verb = switch (outcome) {
+            case COMPLETED -> "completes";
+            case INCOMPLETE -> "leaves data missing";
+            case FAILED -> "fails";
+            case REFUSED -> "is refused";
+            case UNFINISHED -> "does not finish";
+        };
+        return operation + " " + node + " " + verb;
     }
 
     @Override
@@ -150,13 +175,25 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
             return run.hangs(attempt);
         }
         return attempt.outcome().filter(end -> Outcome.of(end) == outcome).isPresent()
+                && nodesAtFault(attempt).containsAll(atFault.stream().toList())
                 && !TimeLimits.isLate(duration(attempt, run), within);
     }
 
-    private static String describe(TrackedOperation attempt, Observations run) {
+    private static List<NodeId> nodesAtFault(TrackedOperation attempt) {
+        return attempt.outcome()
+                .flatMap(Operation.Outcome::failure)
+                .map(Operation.Failure::nodes)
+                .orElse(List.of());
+    }
+
+    /** Describes an attempt. The cause of an outcome that is not the expected one belongs to the run's failure. */
+    private String describe(TrackedOperation attempt, Observations run) {
         return attempt.outcome()
                 .map(end -> Outcome.of(end).word() + " after " + TimeLimits.format(duration(attempt, run))
-                        + (end.reason().isEmpty() ? "" : ": " + end.reason()))
+                        + FailedOperation.failureOf(end)
+                                .filter(any -> Outcome.of(end) == outcome)
+                                .map(failure -> ": " + FailedOperation.describe(failure))
+                                .orElse(""))
                 .orElseGet(() -> "the operation did not finish: " + attempt.step());
     }
 

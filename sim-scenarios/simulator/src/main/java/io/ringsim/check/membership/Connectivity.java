@@ -136,7 +136,8 @@ final class Connectivity {
                                 fault, links, fault.delay().multipliedBy(HOPS)))
                         : Optional.empty();
             case STOPPED, DOWN -> Optional.empty(); // setActivity records these faults
-            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();
+            case NONE, RESET, DISK, FILES, SENT_FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES ->
+                Optional.empty();
         };
     }
 

@@ -85,6 +85,11 @@ public final class HangDetector {
                 .plus(RingHealth.detectionTime(scenario.model()).multipliedBy(2));
     }
 
+    /** Returns the time without progress after which an operation hangs, unless a stream session is open. */
+    public Duration maxSilence() {
+        return maxSilence;
+    }
+
     /** Returns whether the operation has been found to hang, and has not ended since. */
     public boolean hangs(TrackedOperation operation) {
         return !operation.isDone() && hangingOperations.contains(operation);

@@ -4,8 +4,10 @@ import io.ringsim.history.RunLog;
 import io.ringsim.operation.Operation;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -15,20 +17,28 @@ public final class OperationOutcomes {
 
     /** Returns the result for one operation, which has a violation unless its outcome is expected. */
     public static CheckResult check(
-            RunLog.RequestedOperation requested, Operation.Outcome outcome, boolean isExpected) {
+            RunLog.RequestedOperation requested, Operation.Outcome outcome, boolean isExpected, int attempts) {
         if (isExpected) {
             return CheckResult.of(1, List.of());
         }
         var node = requested.operation().node();
         var ending = Expectation.Outcome.of(outcome).word();
-        var message = requested.name() + " " + node + " " + ending + ": " + outcome.reason();
+        var message = requested.name() + " " + node + " " + ending
+                + (attempts > 1 ? " in " + attempts + " attempts" : "") + ": " + outcome.reason();
         var causes = new TreeSet<>(List.of(outcome.cause().name()));
         outcome.sessions().stream()
                 .filter(session -> !session.completed())
                 .forEach(session -> causes.add(session.cause().name()));
-        var violation = Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
+        var failure = FailedOperation.failureOf(outcome);
+        var nodes = new LinkedHashSet<>(failure.map(Operation.Failure::nodes).orElse(List.of()));
+        nodes.add(node);
+        var violation = Violation.of(ViolationKind.OPERATION_OUTCOME, message, List.copyOf(nodes))
                 .withSubject(requested.name() + " " + ending)
                 .withCause(causes.toString());
+        if (failure.isPresent()) {
+            violation = violation.withOperation(
+                    new FailedOperation(requested.name(), node, ending, failure.get(), attempts));
+        }
         return CheckResult.of(1, List.of(violation));
     }
 }

@@ -103,7 +103,7 @@ public final class RunRecorder {
         var messages = new LinkedHashMap<Link, List<SessionMessage>>();
         messageLogs.forEach((link, log) -> messages.put(link, log.rows()));
         var faults = activity.faults(now).stream()
-                .filter(fault -> fault.injection() != Injection.NO_TARGET)
+                .filter(fault -> fault.injection() != Injection.NO_TARGET && fault.injection() != Injection.NO_MATCH)
                 .sorted(Comparator.comparing(FaultRun::started))
                 .toList();
         return new Recording(

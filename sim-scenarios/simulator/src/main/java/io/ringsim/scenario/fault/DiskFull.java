@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Makes writes to the node's disk fail as if the disk were full. */
 public record DiskFull(NodeId node, Optional<Duration> duration) implements NodeFault {
-    static final String NAME = "disk-full";
+    public static final String NAME = "disk-full";
     static final FaultKind<DiskFull> KIND = new FaultKind<>(
             NAME,
             DiskFull.class,

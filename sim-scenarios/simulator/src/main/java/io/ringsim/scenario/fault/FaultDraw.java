@@ -104,17 +104,20 @@ public final class FaultDraw {
         return Optional.of(maxDuration);
     }
 
-    boolean hasRows() {
-        return scenario.keyspaces().stream()
-                .anyMatch(keyspace -> !keyspace.rowTables().isEmpty());
-    }
-
     Model.Disk disk(NodeId node) {
         return scenario.model().forNode(node, scenario.locations().get(node)).disk();
     }
 
     NodeId pickNode() {
         return shuffleNodes().get(0);
+    }
+
+    /** Like {@link #pickNode}, but leaves the other faults of the seed unchanged, because it consumes no random number. */
+    NodeId pickNodeIndependently() {
+        return preferredTarget
+                .filter(candidateNodes::contains)
+                .orElseGet(
+                        () -> random.fork("node for " + duration + maxDuration).pick(candidateNodes));
     }
 
     /** Returns the candidate nodes in random order, except that the preferred target comes first. */

@@ -19,5 +19,7 @@ final class FaultKeys {
 
     static final FormKey<Optional<Duration>> FOR = FormKey.optional("for", DURATION);
 
+    static final FormKey<Integer> FILES = FormKey.withDefault("files", KeyType.count(1, COUNT_MAX), 1);
+
     private FaultKeys() {}
 }

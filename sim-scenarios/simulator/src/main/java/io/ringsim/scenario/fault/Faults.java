@@ -51,7 +51,8 @@ public final class Faults {
                         BandwidthLimit.KIND,
                         ConnectionReset.KIND,
                         Heal.KIND,
-                        CorruptTransfer.KIND,
+                        CorruptFile.KIND,
+                        BitRot.KIND,
                         SlowDisk.KIND,
                         StuckDisk.KIND,
                         StuckDiskCrash.KIND,
@@ -185,6 +186,10 @@ public final class Faults {
         if (unmetNeed.isPresent()) {
             var need = unmetNeed.get();
             throw new IllegalArgumentException("invalid step " + text + ": " + need.reason() + "; " + need.remedy());
+        }
+        if (fault.orElse(null) instanceof BitRot && !ring.design().hasRows()) {
+            throw new IllegalArgumentException(
+                    "invalid step " + text + ": " + BitRot.NEEDS_ROWS + "; " + BitRot.REMEDY);
         }
         if (problems.hasErrors()) {
             var firstError = problems.errors().get(0);

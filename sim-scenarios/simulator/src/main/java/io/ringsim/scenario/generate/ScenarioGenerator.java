@@ -12,6 +12,7 @@ import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.fault.BitRot;
 import io.ringsim.scenario.fault.Start;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,9 +79,14 @@ public final class ScenarioGenerator {
         var withOperations = withSteps(scenario, generated);
         var faultRandom = random.fork("drawn faults");
         List<Step> faults = scenario.faults()
+                .flatMap(settings -> settings.filterKinds(kind -> !kind.equals(BitRot.NAME)))
                 .map(settings -> new FaultGenerator(withOperations, settings, faultRandom).generate())
                 .orElse(List.of());
-        return withSteps(withOperations, faults).withRandomSteps(Optional.empty(), Optional.empty());
+        var withFaults = withSteps(withOperations, faults);
+        return scenario.faults()
+                .map(settings -> BitRotGenerator.addTo(withFaults, settings, random.fork("bit rot")))
+                .orElse(withFaults)
+                .withRandomSteps(Optional.empty(), Optional.empty());
     }
 
     /**

@@ -34,7 +34,8 @@ export function faultTexts(fault, lasts) {
     'corrupt-message': [`Messages ${on}are corrupted`, some, 'Message corruption ends'],
     'stuck-disk': [`${has} ${is} stuck`, period, `${has} ${one ? 'works' : 'work'} again`],
     'stuck-disk-crash': [`${has} ${one ? 'hangs' : 'hang'}`, 'All further writes are lost', `${a} is reset`],
-    'corrupt-file': [`A file on ${a} is corrupted`, 'The corruption has not been detected yet'],
+    'corrupt-file': [`The next file from ${a} is corrupted`, 'The stored file stays intact'],
+    'bit-rot': [`A file on ${a} is corrupted`, 'The corruption has not been detected yet'],
     'slow-disk': [`${has} ${is} slow`, period, `${has} ${is} back to normal speed`],
     'wrong-clock': [`The clock of ${a} is skewed`, f.detail.split(', ')[1], `The clock of ${a} is correct again`],
     'disk-full': [`${has} ${is} full`, period, `${has} ${one ? 'has' : 'have'} free space again`],
@@ -60,7 +61,8 @@ const SHORT = {
   'stuck-disk-crash': f => `stuck disk, then crash ${list(f.a)}`,
   'disk-full': f => `disk full ${list(f.a)}`,
   'wrong-clock': f => `clock of ${list(f.a)} ${f.detail.split(', ')[1]}`,
-  'corrupt-file': f => `corrupt file on ${list(f.a)}`,
+  'corrupt-file': f => `corrupt file from ${list(f.a)}`,
+  'bit-rot': f => `bit rot on ${list(f.a)}`,
 };
 
 /** Returns the label of a fault in the lanes. */

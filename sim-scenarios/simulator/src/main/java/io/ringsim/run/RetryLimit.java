@@ -1,0 +1,64 @@
+package io.ringsim.run;
+
+import io.ringsim.check.operation.HangDetector;
+import io.ringsim.process.RunningRing;
+import io.ringsim.process.TrackedOperation;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides when the simulated operator stops retrying: once nothing has been achieved for as long as counts as a hang, after
+ * the last step and fault.
+ *
+ * <p>An achievement is a streamed range or a completed operation, and counts only the first time. Those of all operations
+ * count, because a refused operation may be waiting for another one.
+ */
+final class RetryLimit {
+    private record StreamedRange(String keyspace, TokenRange range, NodeId receiver) {}
+
+    private final RunningRing ring;
+    private final SettlingTracker settling;
+    private final HangDetector hangs;
+    private final Set<StreamedRange> streamedRanges = new HashSet<>();
+    private final Set<String> completedOperations = new HashSet<>();
+    private Duration lastAchievement = Duration.ZERO;
+
+    RetryLimit(RunningRing ring, SettlingTracker settling, HangDetector hangs) {
+        this.ring = ring;
+        this.settling = settling;
+        this.hangs = hangs;
+    }
+
+    /** Records what an operation has achieved. Call this whenever one ends. */
+    void onEnded(TrackedOperation operation) {
+        boolean isNew = operation.isCompleted() && completedOperations.add(operation.label());
+        for (var transfer : operation.progress().transfers()) {
+            isNew |= streamedRanges.add(new StreamedRange(transfer.keyspace(), transfer.range(), transfer.to()));
+        }
+        if (isNew) {
+            lastAchievement = ring.now();
+        }
+    }
+
+    /**
+     * Returns whether to give up after an attempt that has just failed or has been postponed. An attempt that began before
+     * the last change proves nothing, and neither does one during which another operation was running all the time.
+     */
+    boolean isReached(Duration attemptStart) {
+        var lastChange = settling.lastScenarioChange();
+        if (lastChange.isEmpty()) {
+            return false;
+        }
+        var since = Collections.max(List.of(lastChange.get(), lastAchievement));
+        boolean mayAwaitOther = ring.unfinishedOperations().stream()
+                .anyMatch(other -> other.startedAt().compareTo(attemptStart) <= 0 && !hangs.hangs(other));
+        return attemptStart.compareTo(since) > 0
+                && ring.now().minus(since).compareTo(hangs.maxSilence()) >= 0
+                && !mayAwaitOther;
+    }
+}

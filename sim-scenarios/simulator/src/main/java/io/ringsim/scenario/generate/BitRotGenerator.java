@@ -1,0 +1,102 @@
+package io.ringsim.scenario.generate;
+
+import io.ringsim.operation.OperationKind;
+import io.ringsim.ring.Improvement;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RandomSteps;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.BitRot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Generates at most one {@link BitRot} for a run, and the repair of its node after the last fault. A second corrupt
+ * replica could make that repair impossible.
+ */
+final class BitRotGenerator {
+    private static final double PROBABILITY = 0.8;
+
+    /** Lower, because little reads the files of a dying node, while the fault relaxes the checks of availability. */
+    private static final double DYING_NODE_PROBABILITY = 0.25;
+
+    /** Exceeds the SSTables of a small node, so that a read soon detects the damage. */
+    private static final int ALL_FILES = 100;
+
+    private BitRotGenerator() {}
+
+    /** Returns the scenario with the two steps, or unchanged if a repair might not succeed in it. */
+    static Scenario addTo(Scenario scenario, RandomSteps settings, Randomness random) {
+        if (!settings.kinds().contains(BitRot.NAME)
+                || !isRepairable(scenario)
+                || !random.withProbability(PROBABILITY)) {
+            return scenario;
+        }
+        // A dead and a corrupt replica would each prevent the recovery of the other, unless they are the same node.
+        var dying = findDyingNodes(scenario);
+        if (dying.size() > 1 || (dying.size() == 1 && !random.withProbability(DYING_NODE_PROBABILITY))) {
+            return scenario;
+        }
+        var node = dying.isEmpty() ? random.pick(scenario.ring().nodes()).node() : dying.get(0);
+        var start = new FaultPlacer(scenario, settings, random)
+                .place(settings.from())
+                .start();
+        var fault = new BitRot(node, random.pick(List.of(1, ALL_FILES, ALL_FILES)));
+        var steps = new ArrayList<>(scenario.timeline());
+        steps.add(new Step(new Step.At(start), fault));
+
+        // The repair follows the last topology change, because it would rescue a change that hangs on the corrupt
+        // table.
+        Step.Start repairStart = new Step.At(settings.until());
+        var lastChange = findLastTopologyChange(steps);
+        if (lastChange.isPresent()) {
+            steps.add(steps.remove(steps.lastIndexOf(lastChange.get())));
+            repairStart = new Step.After(Step.PREVIOUS, settings.until(), Optional.empty());
+        }
+        var factory = new GeneratedSteps(scenario, settings);
+        steps.add(
+                new Step(repairStart, factory.request(OperationKind.REPAIR, node), Optional.of(factory.retryDelay())));
+        return scenario.withTimeline(steps);
+    }
+
+    /** Returns empty if a step cannot be moved to the end of the timeline, because steps refer to each other. */
+    private static Optional<Step> findLastTopologyChange(List<Step> steps) {
+        if (!steps.stream()
+                .allMatch(step -> step.start() instanceof Step.At && step.name().isEmpty())) {
+            return Optional.empty();
+        }
+        return steps.stream()
+                .filter(step -> step.action() instanceof OperatorAction action && action.changesTopology())
+                .max(Comparator.comparing(step -> step.start().earliest()));
+    }
+
+    private static List<NodeId> findDyingNodes(Scenario scenario) {
+        var nodes = new ArrayList<NodeId>();
+        for (var step : scenario.timeline()) {
+            if (step.action() instanceof Fault fault && fault.restartAfter().isEmpty()) {
+                nodes.addAll(fault.crashedNodes());
+            }
+        }
+        return nodes;
+    }
+
+    /** Returns whether the profile can refetch a table, and every row has other replicas with their data. */
+    private static boolean isRepairable(Scenario scenario) {
+        boolean hasRows = scenario.keyspaces().stream()
+                .anyMatch(keyspace -> !keyspace.rowTables().isEmpty());
+        return hasRows
+                && scenario.profile().has(Improvement.REFETCHES_CORRUPT_TABLES)
+                && new PlannedRing(scenario).hasRedundantReplicas()
+                && scenario.timeline().stream().map(Step::action).noneMatch(BitRotGenerator::leavesReplicaWithoutData);
+    }
+
+    private static boolean leavesReplicaWithoutData(Step.Action action) {
+        return action instanceof BitRot
+                || (action instanceof OperatorAction.Bootstrap bootstrap && !bootstrap.streams());
+    }
+}
