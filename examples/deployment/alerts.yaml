@@ -101,13 +101,6 @@ groups:
           summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
           description: ringsim info names the file. Repair the node, which fetches the table from the other replicas.
 
-      - alert: RingSimLongAbsence
-        expr: ringsim_tables_past_gc_grace > 0
-        labels: { severity: critical }
-        annotations:
-          summary: "{{ $labels.instance }} was away for longer than the gc_grace_seconds of {{ $value }} tables."
-          description: It may still hold deleted rows. If other replicas serve those tables, stop the host, empty its directories and replace its nodes. Otherwise run ringsim admin accept. ringsim info names the tables.
-
       - alert: RingSimCertificateExpiring
         expr: ringsim_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         labels: { severity: warning }

@@ -33,8 +33,6 @@ data:
       commitlog-sync = group
       # Delivers the writes and deletions that hints have missed, well within gc_grace_seconds.
       repair-interval = 1d
-      # Keeps repairs and reads from spreading the deleted rows of a host that was away for longer.
-      long-absence = withhold
       keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
 
       # Kubernetes updates these files when the Secret changes, and the host reloads the secret and the certificate.

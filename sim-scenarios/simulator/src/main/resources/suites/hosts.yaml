@@ -9,7 +9,7 @@ ring:
   nodes_per_host: 2
   changing_addresses: true
   # This line and commitlog_sync are the settings of examples/deployment/host.conf.
-  host_config: "ringsim.host { cluster-name = Shop, long-absence = withhold, repair-interval = 1d }"
+  host_config: "ringsim.host { cluster-name = Shop, repair-interval = 1d }"
   datacenters: { dc1: { nodes: 8, num_tokens: 4 } }
 keyspaces:
   shop:

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Serves one {@link StreamStore.Select} from the live tables: flushes them, and opens the requested parts of their SSTables. */
-record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io, WithheldTables withheld) {
+record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
     private record TableRanges(TableStore table, List<TokenRange> ranges) {}
 
     /**
@@ -73,12 +73,8 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io, Wit
         }
     }
 
-    /**
-     * Returns the tables to stream, each with its ranges.
-     *
-     * @throws IOException if a table is withheld, unless the selection is for a repair
-     */
-    private List<TableRanges> requestedTables() throws IOException {
+    /** Returns the tables to stream, each with its ranges. */
+    private List<TableRanges> requestedTables() {
         var tables = new ArrayList<TableRanges>();
         var allRanges = new ArrayList<TokenRange>();
         for (var request : select.requests()) {
@@ -92,12 +88,6 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io, Wit
                         tables.add(new TableRanges(table, Coverage.of(allRanges).ranges())));
 
         tables.removeIf(request -> !select.includes(request.table().table().id()));
-        // A repair reports the tables that it omits. The receiver of any other stream relies on getting all rows.
-        boolean isPartial = tables.removeIf(
-                request -> withheld.mayHaveRowsIn(request.table().table().id()));
-        if (isPartial && select.repairPeer().isEmpty()) {
-            throw new IOException(withheld.reason());
-        }
         return tables;
     }
 }

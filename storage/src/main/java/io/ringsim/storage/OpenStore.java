@@ -63,7 +63,6 @@ final class OpenStore {
     private final MemoryBudget pendingWriteMemory;
 
     private final SuspendedRanges suspended;
-    private final WithheldTables withheld;
 
     /** The newest node record. It is replaced before its write starts, so it may not be durable yet. */
     private volatile NodeRecord record;
@@ -83,7 +82,6 @@ final class OpenStore {
             NodeRecord record) {
         this.context = context;
         this.suspended = new SuspendedRanges(context.getSelf());
-        this.withheld = setup.withheld();
         this.io = io;
         this.diskTime = setup.diskTime();
         this.executor = executor;
@@ -92,7 +90,7 @@ final class OpenStore {
         this.engine = engine;
         this.record = record;
         this.snapshots = new SnapshotHandlers(setup, engine, io, Clock.of(context.getSystem()));
-        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record, withheld);
+        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record);
         this.pendingWriteMemory = new MemoryBudget(2 * MemoryBudget.share(context.getSystem()));
         this.readStage = new Stage(engine.limits().concurrentReads());
         this.writeStage = new Stage(engine.limits().concurrentWrites());
@@ -100,20 +98,12 @@ final class OpenStore {
 
     /**
      * Returns the behavior of the open store. The first matching handler applies, so the order matters: every command
-     * passes {@link SuspendedRanges#intercept} first, and reads of withheld tables are rejected before other reads run.
+     * passes {@link SuspendedRanges#intercept} first.
      */
     Behavior<LocalStore.Command> behavior() {
         var handlers = Behaviors.receive(LocalStore.Command.class)
                 .onMessage(LocalStore.Command.class, suspended::intercept, handled -> Behaviors.same())
                 .onMessage(LocalStore.Apply.class, this::onApply)
-                .onMessage(
-                        LocalStore.Read.class,
-                        read -> withheld.areReadBy(read.query()),
-                        read -> rejectWithheldRead(read.replyTo()))
-                .onMessage(
-                        LocalStore.ReadRange.class,
-                        read -> withheld.contains(read.query().table()),
-                        read -> rejectWithheldRead(read.replyTo()))
                 .onMessage(LocalStore.Read.class, this::onRead)
                 .onMessage(LocalStore.ReadRange.class, this::onReadRange)
                 .onMessage(LocalStore.DefineTables.class, this::onDefineTables)
@@ -126,7 +116,7 @@ final class OpenStore {
                 .onMessageEquals(RecordWritten.INSTANCE, Behaviors::same)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpenResources)
                 .onSignal(PostStop.class, stop -> onStop());
-        return new StoreMaintenanceHandlers(engine, io, suspended, () -> record, withheld)
+        return new StoreMaintenanceHandlers(engine, io, suspended, () -> record)
                 .addTo(streams.addTo(snapshots.addTo(handlers)))
                 .build();
     }
@@ -191,11 +181,6 @@ final class OpenStore {
         }
         replyTo.tell(new LocalStore.Refused(rejection.get()));
         return true;
-    }
-
-    private Behavior<LocalStore.Command> rejectWithheldRead(ActorRef<? super LocalStore.Refused> replyTo) {
-        replyTo.tell(new LocalStore.Refused(withheld.reason()));
-        return Behaviors.same();
     }
 
     private Behavior<LocalStore.Command> onRead(LocalStore.Read read) {

@@ -65,23 +65,9 @@ public final class Storage {
             EngineSettings settings,
             SSTableWriter.Options writing,
             Function<Schema, String> cql,
-            Consumer<StorageEngine> opened,
-            WithheldTables withheld) {
+            Consumer<StorageEngine> opened) {
         public Setup {
             schema = List.copyOf(schema);
-        }
-
-        /** Creates the setup of a store that withholds no table. */
-        public Setup(
-                Disk disk,
-                DiskTime diskTime,
-                Partitioner partitioner,
-                List<TableMetadata> schema,
-                EngineSettings settings,
-                SSTableWriter.Options writing,
-                Function<Schema, String> cql,
-                Consumer<StorageEngine> opened) {
-            this(disk, diskTime, partitioner, schema, settings, writing, cql, opened, new WithheldTables(List::of));
         }
     }
 

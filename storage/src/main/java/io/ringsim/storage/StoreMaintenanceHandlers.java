@@ -38,7 +38,6 @@ final class StoreMaintenanceHandlers {
     private final StorageEngine engine;
     private final SuspendedRanges suspended;
     private final Supplier<NodeRecord> nodeRecord;
-    private final WithheldTables withheld;
     /** The number of requests to stop cleanup so far. Disk I/O threads read this counter. */
     private final AtomicLong cleanupStopCount = new AtomicLong();
 
@@ -46,9 +45,7 @@ final class StoreMaintenanceHandlers {
             StorageEngine engine,
             ExecutorIo io,
             SuspendedRanges suspended,
-            Supplier<NodeRecord> nodeRecord,
-            WithheldTables withheld) {
-        this.withheld = withheld;
+            Supplier<NodeRecord> nodeRecord) {
         this.nodeRecord = nodeRecord;
         this.suspended = suspended;
         this.engine = engine;
@@ -207,17 +204,13 @@ final class StoreMaintenanceHandlers {
         return Behaviors.same();
     }
 
-    /** Builds one Merkle tree per table and range. A withheld table gets an empty list, and a dropped table no entry. */
+    /** Builds one Merkle tree per table and range. A dropped table gets no entry. */
     private SortedMap<TableId, List<MerkleTree>> buildTrees(Maintenance.Validate validate) throws IOException {
         var requested = validate.ranges();
         var trees = new TreeMap<TableId, List<MerkleTree>>();
         for (var table : engine.tables().inKeyspace(requested.keyspace())) {
             if (!validate.tables().isEmpty()
                     && !validate.tables().contains(table.table().id())) {
-                continue;
-            }
-            if (withheld.contains(table.table().id())) {
-                trees.put(table.table().id(), List.of());
                 continue;
             }
             table.availability()

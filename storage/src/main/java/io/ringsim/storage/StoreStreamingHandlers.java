@@ -53,7 +53,6 @@ final class StoreStreamingHandlers implements Closeable {
     private final StorageEngine engine;
     private final SnapshotHandlers snapshots;
     private final Supplier<NodeRecord> record;
-    private final WithheldTables withheld;
     private final OutgoingFiles outgoing = new OutgoingFiles();
     private final IncomingFiles incoming;
     /** The names of the selections that were requested and are not complete yet. */
@@ -73,9 +72,7 @@ final class StoreStreamingHandlers implements Closeable {
             StorageEngine engine,
             SnapshotHandlers snapshots,
             ExecutorIo io,
-            Supplier<NodeRecord> record,
-            WithheldTables withheld) {
-        this.withheld = withheld;
+            Supplier<NodeRecord> record) {
         this.record = record;
         this.context = context;
         this.io = io;
@@ -141,7 +138,7 @@ final class StoreStreamingHandlers implements Closeable {
         if (select.snapshot().isPresent()) {
             io.run(Io.TaskQueue.READ, () -> snapshots.select(select.snapshot().get(), select.requests()), reply);
         } else {
-            new LiveSelection(select, engine, io, withheld).start(reply);
+            new LiveSelection(select, engine, io).start(reply);
         }
         return Behaviors.same();
     }

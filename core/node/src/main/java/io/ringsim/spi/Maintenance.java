@@ -156,10 +156,7 @@ public interface Maintenance {
 
     sealed interface Validation permits Validated, Failed {}
 
-    /**
-     * The Merkle trees of each table, one per range. The list is empty for a table that the node withholds from its
-     * peers after a long absence.
-     */
+    /** The Merkle trees of each table, one per range. */
     record Validated(SortedMap<TableId, List<MerkleTree>> trees) implements Validation {
         public Validated {
             trees = Collections.unmodifiableSortedMap(new TreeMap<>(trees));

@@ -65,7 +65,6 @@ final class HostControls {
             case "init" -> runAndStream(host.foundRing()::follow);
             case "leave" -> leave(force);
             case "cancel" -> cancel(hasNode ? List.of(node) : joiningNodes());
-            case "accept" -> runAndStream(host.node(node.value()).accept()::follow);
             case "resume" -> runAndStream(host.node(node.value()).resumeJoin()::follow);
             case "flush" -> maintain(selectNodes(), RingHost.MaintenanceTask.FLUSH);
             case "compact" -> maintain(selectNodes(), RingHost.MaintenanceTask.COMPACT);

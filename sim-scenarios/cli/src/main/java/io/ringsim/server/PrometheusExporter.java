@@ -201,10 +201,6 @@ final class PrometheusExporter {
                 "tables_quarantined",
                 "Tables that are unavailable because a file is corrupt",
                 store -> store.quarantined().size());
-        addGauge(
-                "tables_past_gc_grace",
-                "Tables whose gc_grace_seconds this host has exceeded while other hosts ran",
-                hostMetrics.pastGcGrace().size());
     }
 
     private void addStreams() {

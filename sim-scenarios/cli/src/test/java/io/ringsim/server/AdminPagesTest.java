@@ -52,7 +52,7 @@ class AdminPagesTest {
     void readyPrintsEachProblemOnce() {
         var nodes = List.of(drained("n1", "it has another history"), drained("n2", "the disk is slow"));
         var streams = new HostMetrics.Streams(0, 0, 0, 0, 0, List.of());
-        var metrics = new HostMetrics(new TreeMap<>(), streams, List.of(), new TreeMap<>(), List.of(), List.of());
+        var metrics = new HostMetrics(new TreeMap<>(), streams, List.of(), new TreeMap<>(), List.of());
         var host = new RingHost.State(RingHost.Phase.RUNNING, nodes, new TreeMap<>(), List.of(), List.of(), metrics);
 
         var page = AdminServer.readinessPage(new LiveRing(Partitioner.MURMUR3, host, Optional.empty()));

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class AdminWordsTest {
     /** The operations that do what no step does. Add one only if a scenario has no word for it. */
     private static final List<String> OPERATIONS_WITHOUT_STEP = List.of(
-            "accept",
             "add-rule",
             "cancel",
             "clear-requests",

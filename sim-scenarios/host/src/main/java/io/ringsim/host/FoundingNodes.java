@@ -1,6 +1,5 @@
 package io.ringsim.host;
 
-import io.ringsim.data.TableMetadata;
 import io.ringsim.host.cluster.FormationSettings;
 import io.ringsim.host.cluster.FoundingNode;
 import io.ringsim.host.cluster.FoundingProposal;
@@ -15,7 +14,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.schema.Schema;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.Inventory;
@@ -132,34 +130,6 @@ final class FoundingNodes {
             }
         }
         return saved.markPrepared(disk);
-    }
-
-    /**
-     * Returns the tables in the node's saved schema, or the configured tables if it has saved no schema. The list is
-     * empty if the node is not a member, and so has no data.
-     */
-    List<TableMetadata> savedTables(NodeId node) throws IOException {
-        var record = recordFileOf(node).read();
-        return record.isMember()
-                ? record.metadata()
-                        .schema()
-                        .map(Schema::metadata)
-                        .orElse(settings.ring().schema())
-                : List.of();
-    }
-
-    /** Returns the saved tables that have other replicas. A sole replica cannot miss a deletion. */
-    List<TableMetadata> replicatedTables(NodeId node) throws IOException {
-        var schema = recordFileOf(node).read().metadata().schema();
-        return savedTables(node).stream()
-                .filter(table -> schema.isEmpty() || !hasSoleReplica(table, schema.get()))
-                .toList();
-    }
-
-    private static boolean hasSoleReplica(TableMetadata table, Schema schema) {
-        return schema.keyspace(table.id().keyspace())
-                .filter(definition -> definition.keyspace().replication().replicationFactor() == 1)
-                .isPresent();
     }
 
     boolean isMember(NodeId node) throws IOException {

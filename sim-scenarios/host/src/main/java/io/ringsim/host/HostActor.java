@@ -11,7 +11,6 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.NodeOperations.Trigger;
@@ -59,7 +58,6 @@ import io.ringsim.spi.NodeRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -95,9 +93,6 @@ final class HostActor extends AbstractBehavior<Command> {
      */
     record Run(Function<ActorRef<Operation.Outcome>, Command> command, RingOperation operation) implements Internal {}
 
-    /** Lets a node serve its data again after a {@link LongAbsence}. Sent by {@link RingNode#accept}. */
-    record Accept(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
-
     /** Runs the repair of a {@link RepairSchedule}, which yields to all other operations. */
     record ScheduledRepair(Operate operate) implements Internal {}
 
@@ -131,7 +126,6 @@ final class HostActor extends AbstractBehavior<Command> {
     private final FoundingNodes foundingNodes;
     private final HostDisks disks;
     private final DirectoryKeeper directories;
-    private final LongAbsences absences;
     private final NodeHooks hooks;
     private final Optional<ActorRef<HostSupervisor.Control>> supervisor;
     private final HostedNodes nodes;
@@ -196,7 +190,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 context,
                 ClusterLayerSettings.defaults().withRole(settings.role().orElse("")));
         this.links = HostLinks.open(system, settings, layer.hosts());
-        this.wiring = new HostWiring(settings, parts, layer, links, this::withheldTablesOf);
+        this.wiring = new HostWiring(settings, parts, layer, links);
         this.nodes = new HostedNodes(startup.nodes(), supervisor.isPresent());
 
         this.readiness = context.spawn(
@@ -216,7 +210,6 @@ final class HostActor extends AbstractBehavior<Command> {
                 startup,
                 Randomness.of(system, "founding " + Clock.of(system).nanos()),
                 isWholeRing);
-        this.absences = new LongAbsences(disks, foundingNodes, system);
 
         var host = new HostComponents(
                 context,
@@ -227,7 +220,6 @@ final class HostActor extends AbstractBehavior<Command> {
                 wiring,
                 hooks,
                 nodes,
-                absences,
                 replies,
                 following,
                 supervisor.isPresent());
@@ -264,7 +256,6 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(CancelJoin.class, this::onCancelJoin)
                 .onMessage(CancellationEnded.class, handledBy(joins::onCancellationEnded))
                 .onMessage(ResumeJoin.class, this::onResumeJoin)
-                .onMessage(Accept.class, this::onAccept)
                 .onMessage(Run.class, this::onRun)
                 .onMessage(Operate.class, this::onOperate)
                 .onMessage(
@@ -292,10 +283,6 @@ final class HostActor extends AbstractBehavior<Command> {
             handler.accept(message);
             return this;
         };
-    }
-
-    private List<TableId> withheldTablesOf(NodeId node) {
-        return absences.of(node).withheldTables();
     }
 
     /** Starts the updater if the host was configured from a {@code storage-conf.xml}. */
@@ -375,9 +362,6 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (progress instanceof ClusterFormation.Rejoin) {
             supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
             publishNodeChanges();
-        } else if (progress instanceof ClusterFormation.Absent absent) {
-            startup.nodes().forEach(node -> absences.of(node).onAbsence(absent));
-            nodes.states().forEach(state -> absences.of(state.node()).onState(state));
         } else if (phase == Phase.WAITING) {
             if (progress instanceof ClusterFormation.Waiting waiting) {
                 startup.nodes().forEach(node -> nodes.setProblem(node, Optional.of(waiting.reason())));
@@ -416,7 +400,6 @@ final class HostActor extends AbstractBehavior<Command> {
         if (refusal.isPresent()) {
             launcher.onDirectoriesUnusable(refusal.get());
         } else if (phase == Phase.RUNNING) {
-            absences.saveChanges();
             launcher.onDirectoriesUsable();
         }
         return this;
@@ -426,7 +409,6 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onNodeState(Node.State state) {
         var node = state.node();
         nodes.recordState(state, settings.name());
-        absences.of(node).onState(state);
         wiring.onLiveness(nodes.upNodes());
 
         var actor = nodes.actor(node);
@@ -451,27 +433,6 @@ final class HostActor extends AbstractBehavior<Command> {
         }
         publishNodeChanges();
         return this;
-    }
-
-    private Behavior<Command> onAccept(Accept command) {
-        var node = command.node();
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(command.replyTo());
-        } else if (!nodes.has(node)) {
-            return refuse(command.replyTo(), nodes.unavailableReason(node));
-        } else if (absences.of(node).tables().isEmpty()) {
-            return refuse(command.replyTo(), node + " has no long absence to accept");
-        }
-        try {
-            absences.of(node).accept();
-        } catch (IOException failed) {
-            return refuse(command.replyTo(), "cannot write to the data directory: " + failed.getMessage());
-        }
-        formation.ifPresent(actor -> actor.tell(ClusterFormation.AcceptAbsence.INSTANCE));
-        if (nodes.actor(node).isEmpty()) {
-            launcher.start(node);
-        }
-        return awaitStart(node, command.replyTo());
     }
 
     private void maybeStartJoin() {
@@ -517,17 +478,12 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onGetState(GetState command) {
-        var pastGcGrace = absences.tablesPastGcGrace();
-        var metrics = wiring.metrics(streams.metrics(), cqlPorts.clientCounts(), pastGcGrace);
+        var metrics = wiring.metrics(streams.metrics(), cqlPorts.clientCounts());
         // The stores publish no changes, so the periodic requests of the ReadinessLogger also serve to sample them.
         if (nodes.recordStoreMetrics(metrics.stores())) {
             publishNodeChanges();
         }
-        var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks)).stream()
-                .map(node -> node.running()
-                        ? node.plusProblem(absences.of(node.node()).problem().orElse(""))
-                        : node)
-                .toList();
+        var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo()
                 .tell(new State(phase, hostedNodes, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));
         return this;

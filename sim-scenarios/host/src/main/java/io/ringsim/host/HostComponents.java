@@ -23,7 +23,6 @@ record HostComponents(
         HostWiring wiring,
         NodeHooks hooks,
         HostedNodes nodes,
-        LongAbsences absences,
         PendingReplies replies,
         Optional<Following> following,
         boolean isEmbedded) {}

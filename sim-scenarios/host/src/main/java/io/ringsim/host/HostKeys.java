@@ -77,8 +77,7 @@ public final class HostKeys {
             "remove-after",
             "successor-timeout",
             IN_MEMORY,
-            RepairSchedule.KEY,
-            LongAbsence.KEY);
+            RepairSchedule.KEY);
 
     private enum Severity {
         WARNING,
@@ -390,7 +389,6 @@ public final class HostKeys {
         checkKeys(ROOT, keys.root(), DEFAULTS.root());
         checkMode();
         read(RepairSchedule.KEY, Optional.empty(), RepairSchedule::of, "use a duration of 1s or more, such as 1d");
-        read(LongAbsence.KEY, LongAbsence.Policy.WITHHOLD, LongAbsence::readPolicy, "use withhold, refuse or warn");
         var host = hostName();
         var location = new Location(text("datacenter"), text("rack"));
         var ring = new RingKeys(this).read();

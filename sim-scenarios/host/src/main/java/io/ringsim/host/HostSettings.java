@@ -241,7 +241,7 @@ public record HostSettings(
      *
      * @param overrides keys of {@code ringsim.host} without that prefix, such as {@code ring-delay = 10s}
      * @throws IllegalArgumentException also if a key applies to the whole actor system: {@code request-timeout},
-     *     {@code follow-cluster}, {@code remove-after}, {@code successor-timeout}, {@code in-memory}, {@code repair-interval} or {@code long-absence}
+     *     {@code follow-cluster}, {@code remove-after}, {@code successor-timeout}, {@code in-memory} or {@code repair-interval}
      */
     public static HostSettings create(ActorSystem<?> system, Config overrides) {
         return HostKeys.readEmbedded(system, overrides);

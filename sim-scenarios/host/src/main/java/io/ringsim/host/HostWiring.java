@@ -7,7 +7,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.system.DescribeExecution;
-import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.metrics.HostMetrics;
@@ -30,7 +29,6 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Storage;
-import io.ringsim.storage.WithheldTables;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
@@ -46,7 +44,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Creates the subsystems of a host's nodes. Thread-safe, because each node calls it from its own actor. */
@@ -61,7 +58,6 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
     private final Set<ActorRef<? super SessionMessage>> sessionWatchers = new CopyOnWriteArraySet<>();
-    private final Function<NodeId, List<TableId>> withheldTables;
     private final Network network;
     private final RingChangeLog changeLog;
 
@@ -69,9 +65,7 @@ final class HostWiring implements Subsystems {
             HostSettings settings,
             HostParts parts,
             ClusterLayer layer,
-            HostLinks links,
-            Function<NodeId, List<TableId>> withheldTables) {
-        this.withheldTables = withheldTables;
+            HostLinks links) {
         this.settings = settings;
         this.parts = parts;
         this.layer = layer;
@@ -162,8 +156,7 @@ final class HostWiring implements Subsystems {
                         engine.autoSnapshot().ttl(), settings.warnings().freeBytes())),
                 new SSTableWriter.Options(blocking::execute, /* portable= */ false),
                 schema -> DescribeExecution.script(schema, settings.ring().partitioner()),
-                opened -> engines.put(self, opened),
-                new WithheldTables(() -> withheldTables.apply(self)));
+                opened -> engines.put(self, opened));
     }
 
     private HostDisks.NodeDisk diskOf(NodeId node) {
@@ -227,7 +220,7 @@ final class HostWiring implements Subsystems {
         return Optional.ofNullable(stores.get(node));
     }
 
-    HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients, List<TableId> pastGcGrace) {
+    HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients) {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
         engines.forEach((node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics())));
         return new HostMetrics(
@@ -235,8 +228,7 @@ final class HostWiring implements Subsystems {
                 streams,
                 layer.downNodes(),
                 clients,
-                links.remote().map(HostNetwork::peers).orElseGet(List::of),
-                pastGcGrace);
+                links.remote().map(HostNetwork::peers).orElseGet(List::of));
     }
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */

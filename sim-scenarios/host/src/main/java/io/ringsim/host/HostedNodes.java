@@ -75,11 +75,6 @@ final class HostedNodes {
                 .toList();
     }
 
-    /** Returns the latest state of each running node. */
-    List<Node.State> states() {
-        return List.copyOf(states.values());
-    }
-
     List<NodeId> runningNodes() {
         return List.copyOf(actors.keySet());
     }

@@ -36,7 +36,6 @@ final class NodeLauncher {
     private final HostWiring wiring;
     private final NodeHooks hooks;
     private final HostedNodes nodes;
-    private final LongAbsences absences;
     private final PendingReplies replies;
     private final Optional<Following> following;
     private final boolean isEmbedded;
@@ -54,7 +53,6 @@ final class NodeLauncher {
         this.wiring = host.wiring();
         this.hooks = host.hooks();
         this.nodes = host.nodes();
-        this.absences = host.absences();
         this.replies = host.replies();
         this.following = host.following();
         this.isEmbedded = host.isEmbedded();
@@ -79,7 +77,6 @@ final class NodeLauncher {
                                 "{} is no longer a member of the ring, so it has deleted its data and joins as a new node",
                                 node);
             }
-            absences.of(node).loadAndCheckStart();
             Inventory.create(disks.of(node).disk());
             var founding = foundingNodes.prepareStart(node);
             boolean isEmbeddedInCluster = isEmbedded && HostLinks.hasArtery(context.getSystem());

@@ -13,8 +13,6 @@ import io.ringsim.host.RingHost.Maintain;
 import io.ringsim.host.RingHost.Operate;
 import io.ringsim.host.topology.HostLeave;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Decommission;
-import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
@@ -40,14 +38,12 @@ final class NodeOperations {
     private final ActorContext<Command> context;
     private final HostWiring wiring;
     private final HostedNodes nodes;
-    private final LongAbsences absences;
     private boolean isLeaving;
 
     NodeOperations(HostComponents host) {
         this.context = host.context();
         this.wiring = host.wiring();
         this.nodes = host.nodes();
-        this.absences = host.absences();
     }
 
     /** Passes an operation to the node that executes it, or refuses the operation. */
@@ -64,12 +60,6 @@ final class NodeOperations {
                             request.isRunByAnotherNode()
                                     ? "no other node of this host is a member of the ring"
                                     : nodes.unavailableReason(request.node())));
-            return;
-        }
-        boolean handsOver = request instanceof Decommission || request instanceof Move;
-        var refusal = absences.withheldDataReason(handsOver ? List.of(request.node()) : List.of());
-        if (refusal.isPresent()) {
-            command.replyTo().tell(new Operation.Refused(refusal.get()));
             return;
         }
         context.spawnAnonymous(
@@ -130,7 +120,7 @@ final class NodeOperations {
         if (isLeaving) {
             return Optional.of("this host is already leaving");
         }
-        return nodes.firstUnavailableReason().or(() -> absences.withheldDataReason(nodes.runningNodes()));
+        return nodes.firstUnavailableReason();
     }
 
     void onLeaveEnded(LeaveEnded ended) {

@@ -122,14 +122,6 @@ public final class RingNode {
         return host.run(replyTo -> new RingHost.ResumeJoin(node, replyTo));
     }
 
-    /**
-     * Accepts a node that was away for longer than {@code gc_grace_seconds}, and starts it if it is not running. The node serves and
-     * streams the affected tables again, so rows that were deleted meanwhile can return. Refused if no table is affected.
-     */
-    public RingOperation accept() {
-        return host.run(replyTo -> new HostActor.Accept(node, replyTo));
-    }
-
     /** Flushes and stops the node, which remains a member of the ring. */
     public RingOperation stop() {
         return host.run(replyTo -> new RingHost.StopNode(node, replyTo));

@@ -1,18 +1,11 @@
 package io.ringsim.host;
 
-import static io.ringsim.client.ConsistencyLevel.ALL;
-import static io.ringsim.client.ConsistencyLevel.ONE;
-import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorSystem;
-import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.data.TableId;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
-import io.ringsim.operation.StreamRanges;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -51,10 +44,6 @@ class ReturningMemberTest {
         return host(index).node(id(index).value());
     }
 
-    private List<CqlRow> cql(int index, String text, ConsistencyLevel level) {
-        return members.await(Ring.get(systems.get(index)).execute(text, level));
-    }
-
     private void start(int index) {
         host(index);
         members.runFor(10);
@@ -63,66 +52,6 @@ class ReturningMemberTest {
     private void stop(int index) {
         members.await(host(index).stop());
         members.runFor(3);
-    }
-
-    /** Leaves a row on the stopped third host whose tombstone the others have purged. */
-    private void missDeletion() {
-        startRing("repair-interval = 20s");
-        cql(0, "CREATE TABLE shop.brief (id text PRIMARY KEY)", ALL);
-        cql(0, "CREATE KEYSPACE sole WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}", ALL);
-        cql(0, "CREATE TABLE sole.brief (id text PRIMARY KEY) WITH gc_grace_seconds = 30", ALL);
-        cql(0, "INSERT INTO shop.brief (id) VALUES ('missed')", ALL);
-        stop(2);
-        cql(0, "ALTER TABLE shop.brief WITH gc_grace_seconds = 30", ALL);
-        cql(0, "CREATE TABLE shop.later (id text PRIMARY KEY) WITH gc_grace_seconds = 30", ALL);
-        cql(0, "DELETE FROM shop.brief WHERE id = 'missed'", QUORUM);
-        members.await(Members.orders(systems.get(0)).put("missed", "tea"));
-        members.runFor(90);
-        for (var task : RingHost.MaintenanceTask.values()) {
-            List.of(0, 1).forEach(index -> members.await(HostQueries.maintain(host(index), id(index), task)));
-        }
-    }
-
-    @Test
-    void aNodeSpreadsNoDeletedRowAfterALongAbsenceAndItsOtherTablesAreRepaired() {
-        missDeletion();
-        start(2);
-        stop(2);
-        start(2);
-
-        assertThat(state(2).metrics().pastGcGrace()).containsExactly(new TableId("shop", "brief"));
-        for (int index : List.of(0, 2)) {
-            assertThat(members.await(node(index).repair().result()).missing()).isNotEmpty();
-            assertThat(cql(index, "SELECT * FROM shop.brief WHERE id = 'missed'", ONE))
-                    .isEmpty();
-        }
-        var stream = host(2).operate(new StreamRanges(id(2), id(0), "shop", List.of(), List.of()));
-        assertThat(members.await(stream.outcome()).reason()).contains("withholds [shop.brief]");
-        assertThat(members.await(node(2).decommission().outcome()).reason()).contains("cannot hand over");
-        assertThat(cql(2, "SELECT * FROM shop.brief", QUORUM)).isEmpty();
-        assertThat(cql(2, "SELECT * FROM shop.orders", ONE)).hasSize(1);
-        cql(2, "INSERT INTO shop.brief (id) VALUES ('2') IF NOT EXISTS", QUORUM);
-        assertThatThrownBy(() -> cql(2, "INSERT INTO shop.brief (id) VALUES ('3') IF NOT EXISTS", ALL))
-                .hasCauseInstanceOf(RingException.class);
-        cql(2, "INSERT INTO shop.later (id) VALUES ('3') IF NOT EXISTS", ALL);
-
-        cql(0, "TRUNCATE shop.brief", ALL);
-        assertThat(state(2).metrics().pastGcGrace()).isEmpty();
-    }
-
-    @Test
-    void anAcceptedNodeStaysAcceptedWhenAnotherWitnessReturns() {
-        missDeletion();
-        stop(1);
-        start(2);
-
-        members.await(node(2).accept().result());
-        stop(2);
-        start(1);
-        start(2);
-
-        assertThat(state(2).metrics().pastGcGrace()).isEmpty();
-        assertThat(cql(0, "SELECT * FROM shop.brief", ALL)).hasSize(1);
     }
 
     /** Makes a repair take many minutes. */

@@ -43,7 +43,7 @@ final class HostingReader {
 
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
     private static final List<String> HOST_KEYS =
-            List.of("bootstrap-retry", "cluster-name", "long-absence", "repair-interval");
+            List.of("bootstrap-retry", "cluster-name", "repair-interval");
 
     /**
      * Matches the settings that need not exist in the default configuration: those in Akka's sections with user-defined

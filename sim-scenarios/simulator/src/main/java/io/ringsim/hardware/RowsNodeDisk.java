@@ -25,7 +25,6 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.Storage;
-import io.ringsim.storage.WithheldTables;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
@@ -130,7 +129,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public Behavior<LocalStore.Command> createStore(StartupLog log) {
-        return createStore(log, SSTableWriter.Options.DEFAULT, opened -> {}, new WithheldTables(List::of));
+        return createStore(log, SSTableWriter.Options.DEFAULT, opened -> {});
     }
 
     /**
@@ -149,8 +148,7 @@ public final class RowsNodeDisk implements NodeDisk {
     public Behavior<LocalStore.Command> createStore(
             StartupLog log,
             SSTableWriter.Options writerOptions,
-            Consumer<StorageEngine> hostListener,
-            WithheldTables withheld) {
+            Consumer<StorageEngine> hostListener) {
         var mounted = disk;
         isMounted = true;
         mounted.shareWith(sized.disk()::usedBytes);
@@ -166,8 +164,7 @@ public final class RowsNodeDisk implements NodeDisk {
                         opened -> {
                             hostListener.accept(opened);
                             onEngineOpened(opened, mounted);
-                        },
-                        withheld),
+                        }),
                 log);
         var store = shared.hasSizedTables() ? sized.createMixedStore(rows, this::hasRows) : rows;
         return sized.sentFileDamage().intercept(store, this::hasRows);

@@ -220,7 +220,7 @@ class HostingReaderTest {
         var swept =
                 HostConfigs.parse(ScenarioReader.read(SUITE).ring().hosting().config());
 
-        for (var key : List.of("ringsim.host.long-absence", "ringsim.host.repair-interval")) {
+        for (var key : List.of("ringsim.host.repair-interval")) {
             assertThat(swept.getString(key)).isEqualTo(shipped.getString(key));
         }
         assertThat(Files.readString(SUITE))

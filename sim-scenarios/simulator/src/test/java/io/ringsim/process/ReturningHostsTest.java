@@ -3,7 +3,6 @@ package io.ringsim.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.ringsim.data.TableId;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.LinesFile;
@@ -176,104 +175,10 @@ class ReturningHostsTest {
         assertStartsOnceAccepted();
     }
 
-    private List<TableId> pastGcGrace(int host) {
-        return hosts.state(host).orElseThrow().metrics().pastGcGrace();
-    }
-
-    @Tag("full")
-    @Test
-    void onlyAHostThatWasAwayForLongerThanGcGraceReportsTheTable() {
-        start("");
-        hosts.stop(3);
-        hosts.runFor(Duration.ofSeconds(15));
-        restart();
-        assertThat(pastGcGrace(3)).isEmpty();
-
-        hosts.crash(3);
-        hosts.runFor(Duration.ofSeconds(25));
-        List.of(1, 2).forEach(this::restartPeer);
-        hosts.runFor(Duration.ofSeconds(25));
-        restart();
-
-        assertThat(pastGcGrace(3)).containsExactly(new TableId("shop", "orders"));
-        assertThat(pastGcGrace(1)).isEmpty();
-    }
-
-    @Tag("full")
-    @Test
-    void aHostThatRanAloneDoesNotLockOutTheOthers() {
-        start("long-absence = refuse");
-        hosts.runFor(GC_GRACE);
-        List.of(2, 3).forEach(hosts::crash);
-        restartPeer(1);
-        hosts.runFor(MINUTE);
-
-        hosts.start(2);
-        restart();
-
-        assertThat(ALL).allSatisfy(host -> assertThat(pastGcGrace(host)).isEmpty());
-    }
-
-    @Tag("full")
-    @Test
-    void aPauseIsAnAbsenceThatOutlivesACrashOfAllHosts() {
-        start("");
-        hosts.simulation().pause(hosts.system(3), MINUTE);
-        hosts.runFor(MINUTE.plusSeconds(30));
-
-        ALL.forEach(hosts::crash);
-        ALL.forEach(hosts::start);
-
-        assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
-        assertThat(ALL).filteredOn(host -> !pastGcGrace(host).isEmpty()).containsExactly(3);
-    }
-
     private void restartPeer(int host) {
         hosts.stop(host);
         hosts.start(host);
         assertThat(hosts.awaitServing(List.of(host), MINUTES)).isTrue();
-    }
-
-    @Tag("full")
-    @Test
-    void aSettingKeepsSuchAHostOut() {
-        start("long-absence = refuse");
-        hosts.stop(3);
-        hosts.runFor(MINUTE);
-
-        hosts.start(3);
-
-        assertThat(hosts.awaitServing(List.of(3), MINUTE)).isFalse();
-        assertThat(hosts.state(3).orElseThrow().nodes().get(0).problem().orElseThrow())
-                .contains("exceeds gc_grace_seconds of [shop.orders]", "long-absence = withhold");
-    }
-
-    @Tag("full")
-    @Test
-    void anOutageOfAllHostsIsNoAbsence() {
-        start("long-absence = refuse");
-        ALL.forEach(hosts::crash);
-        hosts.runFor(MINUTES);
-
-        ALL.forEach(hosts::start);
-
-        assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
-        assertThat(ALL).allSatisfy(host -> assertThat(pastGcGrace(host)).isEmpty());
-    }
-
-    @Tag("full")
-    @Test
-    void aPartitionIsNoAbsenceAlsoIfAHostRestartsDuringIt() {
-        start("");
-        List.of(1, 2).forEach(host -> hosts.simulation().network().partition(hosts.address(host), hosts.address(3)));
-        hosts.runFor(MINUTE.multipliedBy(2));
-        restartPeer(1);
-
-        hosts.simulation().network().heal();
-
-        assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
-        hosts.runFor(Duration.ofSeconds(15));
-        assertThat(ALL).allSatisfy(host -> assertThat(pastGcGrace(host)).isEmpty());
     }
 
     @Tag("full")

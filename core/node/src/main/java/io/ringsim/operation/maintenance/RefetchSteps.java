@@ -186,7 +186,7 @@ final class RefetchSteps {
             return isExcluded ? choosingSources(later, next) : onFailure.apply(later, failure);
         });
         return requests.send(knowledge, participants, calls, later -> {
-            // A source sends no trees for a table that it withholds or does not have.
+            // A source sends no trees for a table that it does not have.
             participants.responses().forEach((source, response) -> {
                 if (((Trees) response).trees().getOrDefault(table, List.of()).isEmpty()) {
                     unhealthy.add(source);

@@ -25,7 +25,6 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Maintenance.CorruptTable;
@@ -56,9 +55,6 @@ public final class RepairSteps {
 
     /** The tables that this repair has tried to refetch, by replica. Each is tried only once. */
     private final Set<Map.Entry<NodeId, TableId>> refetchAttempts = new HashSet<>();
-
-    /** The data that was not repaired, because a replica withholds its table from repairs after a long absence. */
-    private final List<MissingData> withheldData = new ArrayList<>();
 
     private int mismatchedRangeCount;
 
@@ -200,7 +196,7 @@ public final class RepairSteps {
         var message = request.options().isPreview()
                 ? "Repair preview completed: " + mismatchedRangeCount + " ranges differ"
                 : "Repair command finished: " + mismatchedRangeCount + " ranges differed";
-        return steps.complete(new Completed(List.of(), withheldData), message);
+        return steps.complete(new Completed(List.of()), message);
     }
 
     /** Requests Merkle trees from the next group of replicas. After the last group, compares the trees. */
@@ -230,12 +226,11 @@ public final class RepairSteps {
     }
 
     /**
-     * Compares the trees pairwise, reports and counts the mismatches, and records the withheld tables.
+     * Compares the trees pairwise, and reports and counts the mismatches.
      *
      * @return for each pair of replicas that differ, the transfers that sync the pair
      */
     private List<List<Transfer>> compareTrees(RepairSession session, SortedMap<NodeId, Trees> treesByReplica) {
-        treesByReplica.forEach((replica, response) -> recordWithheldTables(session, replica, response));
         var exchanges = new ArrayList<List<Transfer>>();
         var replicas = session.replicas();
         for (int i = 0; i < replicas.size(); i++) {
@@ -254,16 +249,6 @@ public final class RepairSteps {
         return exchanges;
     }
 
-    /** Records the tables that the replica withholds from the repair, which are those for which it sent no trees. */
-    private void recordWithheldTables(RepairSession session, NodeId replica, Trees response) {
-        for (var table : response.trees().entrySet()) {
-            if (table.getValue().isEmpty()) {
-                var reason = "it withholds " + table.getKey() + " after a long absence; replace or accept the node";
-                withheldData.add(new MissingData(replica, session.keyspace(), session.ranges(), reason));
-            }
-        }
-    }
-
     /** Syncs all pairs concurrently, as {@code RepairJob#executeTasks} does. The first replica of a pair runs its plan. */
     private Behavior<Command> sync(
             RingKnowledge knowledge,
@@ -275,21 +260,10 @@ public final class RepairSteps {
                 .map(transfers -> new Call(transfers.get(0).from(), id -> new Sync(id, request.options(), transfers)))
                 .toList();
         return requests.send(knowledge, replicas, calls, later -> {
-            reportFilled(session);
+            var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
+            operation.owner().tell(new Operation.Filled(ranges, session.replicas(), session.replicas()));
             return nextSession.apply(later);
         });
-    }
-
-    /** Reports that the replicas of the session have each other's data, except for those that withhold a table. */
-    private void reportFilled(RepairSession session) {
-        var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-        var sources = new ArrayList<>(session.replicas());
-        for (var data : withheldData) {
-            if (data.keyspace().equals(session.keyspace())) {
-                sources.remove(data.replica());
-            }
-        }
-        operation.owner().tell(new Operation.Filled(ranges, sources, sources));
     }
 
     private static List<Transfer> transfersInBothDirections(

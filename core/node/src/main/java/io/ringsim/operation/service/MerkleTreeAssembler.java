@@ -7,7 +7,6 @@ import io.ringsim.operation.service.RepairMessage.Trees;
 import io.ringsim.ring.Partitioner;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -34,7 +33,7 @@ final class MerkleTreeAssembler {
                 for (int first = 0; first < tree.leafCount(); first += MAX_LEAVES) {
                     int count = Math.min(MAX_LEAVES, tree.leafCount() - first);
                     if (leavesInMessage + count > MAX_LEAVES) {
-                        messages.add(new Trees(id, messages.size(), parts, /* isLast= */ false, List.of()));
+                        messages.add(new Trees(id, messages.size(), parts, /* isLast= */ false));
                         parts.clear();
                         leavesInMessage = 0;
                     }
@@ -43,11 +42,7 @@ final class MerkleTreeAssembler {
                 }
             }
         }
-        var withheld = trees.entrySet().stream()
-                .filter(table -> table.getValue().isEmpty())
-                .map(Map.Entry::getKey)
-                .toList();
-        messages.add(new Trees(id, messages.size(), parts, /* isLast= */ true, withheld));
+        messages.add(new Trees(id, messages.size(), parts, /* isLast= */ true));
         return messages;
     }
 
@@ -69,7 +64,6 @@ final class MerkleTreeAssembler {
             }
             tableTrees.get(tableTrees.size() - 1).add(part.first(), part.hashes());
         }
-        batch.withheld().forEach(table -> trees.put(table, List.of()));
         return batch.isLast();
     }
 

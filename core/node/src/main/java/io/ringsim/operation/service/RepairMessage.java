@@ -89,11 +89,9 @@ public sealed interface RepairMessage extends WireMessage {
      * One batch of the requested Merkle tree leaves.
      *
      * @param index the position of the batch in the response, from 0
-     * @param withheld the tables that the replica excludes from repairs
      */
-    record Trees(long id, int index, List<Part> parts, boolean isLast, List<TableId> withheld) implements Response {
+    record Trees(long id, int index, List<Part> parts, boolean isLast) implements Response {
         public Trees {
-            withheld = List.copyOf(withheld);
             parts = List.copyOf(parts);
         }
 

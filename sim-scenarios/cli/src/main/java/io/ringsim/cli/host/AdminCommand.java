@@ -50,7 +50,6 @@ import picocli.CommandLine.Spec;
             "  alter NODE                Changes a replication factor through this node.",
             "  cancel [NODE]             Stops the bootstrap, replacement or repair of the node. Without a node: all joins, or else all repairs.",
             "  resume NODE               Starts a cancelled join again.",
-            "  accept NODE               Lets a node serve all tables after a long absence. Deleted rows can return.",
             "  remove, assassinate NODE  Takes a dead node of another host out of the ring.",
             "  unsafe-recover NODE       Lets a ring that has lost a majority of its hosts for good change its schema and remove nodes again. Needs --force.",
             "",

@@ -311,7 +311,6 @@ class HostAdminClientTest {
     void onlyAJoinIsCancelledOrResumed() {
         assertThat(admin("token", "cancel").err()).contains("cancel refused: no node of this host is joining");
         assertThat(admin("token", "cancel", "--node", "h1-1").err()).contains("h1-1 is NORMAL, and is not joining");
-        assertThat(admin("token", "accept", "h1-1").err()).contains("h1-1 has no long absence to accept");
         assertThat(admin("token", "resume", "--node", "h1-1").exitCode()).isEqualTo(1);
     }
 

@@ -24,7 +24,6 @@ import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
-import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.BlockingIo;
@@ -33,7 +32,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,7 +70,6 @@ public final class ClusterFormation {
     /** The messages that the actor accepts. Other hosts keep greeting a host that has stopped. */
     public sealed interface Command extends DeadLetterSuppression
             permits Init,
-                    AcceptAbsence,
                     Stop,
                     HostGreeting,
                     Contacted,
@@ -87,11 +84,6 @@ public final class ClusterFormation {
 
     /** Founds a ring with this host and all ringless hosts that it has heard, regardless of their number. */
     public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
-
-    /** Makes the peers forget the absences of this host so far. */
-    public enum AcceptAbsence implements Command {
-        INSTANCE
-    }
 
     /** Stops the actor, which is not a child of its host. */
     public enum Stop implements Command {
@@ -125,22 +117,6 @@ public final class ClusterFormation {
     /** The host has joined the cluster of its ring, so its nodes can start. */
     public enum Joined implements Progress {
         INSTANCE
-    }
-
-    /**
-     * The time for which another host has run without this one.
-     *
-     * @param withHalf the part of that time in which at least half of the ring's hosts ran together. Only this part can
-     *     lock a returning host out
-     */
-    public record Absent(Duration time, Duration withHalf) implements Progress {
-        public static final Absent NONE = new Absent(Duration.ZERO, Duration.ZERO);
-
-        /** Returns the longer times of both reports. */
-        public Absent max(Absent other) {
-            return new Absent(
-                    Collections.max(List.of(time, other.time)), Collections.max(List.of(withHalf, other.withHalf)));
-        }
     }
 
     /** The reason why a host cannot continue. */
@@ -189,7 +165,6 @@ public final class ClusterFormation {
     private final Clock clock;
     private final ActorRef<Progress> host;
     private final FormationPeers peers;
-    private final Hosts hosts;
     private final RingFounder founder;
     private final UnreachableHosts unreachable;
     private final FormationConflicts conflicts;
@@ -235,7 +210,6 @@ public final class ClusterFormation {
         this.clock = Clock.of(context.getSystem());
         this.host = host;
         this.peers = peers;
-        this.hosts = hosts;
         this.founder = peers.founder();
         this.unreachable = new UnreachableHosts(context.getSystem(), hosts, context.getLog());
         this.conflicts = new FormationConflicts(context, peers, host);
@@ -305,7 +279,6 @@ public final class ClusterFormation {
                 .onMessage(HostGreeting.class, this::hasNoPeerAddress, ignored -> Behaviors.same())
                 .onMessage(RingSeen.class, seen -> state.apply(new Nodes(seen, nodes.isServing())))
                 .onMessage(NodeEvent.class, seen -> onNodeEvent(seen.event(), nodes, state))
-                .onMessageEquals(AcceptAbsence.INSTANCE, () -> onAcceptAbsence(nodes))
                 .onMessage(Init.class, init -> onInit(init, nodes))
                 .onMessage(Contacted.class, contacted -> onContacted(contacted, nodes))
                 .onMessage(Misaddressed.class, request -> onMisaddressed(request, nodes))
@@ -325,43 +298,8 @@ public final class ClusterFormation {
         peers.expire(clock.now());
         savePeersAndIdentity(nodes, founder.offer());
         checkAndGreet(nodes, /* hasJoined= */ true);
-        nodes.ring().view().ifPresent(view -> advanceRunTime(view, nodes));
-        return Behaviors.same();
-    }
-
-    /** Advances the run-time counter by one tick, and saves and announces it if that is due. */
-    private void advanceRunTime(RingView view, Nodes nodes) {
-        var detector = akka.cluster.Cluster.get(context.getSystem()).failureDetector();
-        var reachable = new ArrayList<String>();
-        for (var member : peers.cluster().state().getMembers()) {
-            if (detector.isAvailable(member.address())) {
-                reachable.add(HostGreeting.nameOf(member.uniqueAddress()));
-            }
-        }
-        long hostCount =
-                view.ring().nodes().stream().map(this::hostOf).distinct().count();
-        boolean isSaveDue = peers.runTimes().tick(reachable, hostCount);
-        if (isSaveDue) {
+        if (nodes.ring().view().isPresent() && peers.runTimes().tick()) {
             announceRunTime(nodes);
-        }
-    }
-
-    /**
-     * Returns a name for the host of a node. That is normally its address. The address of a host that has been down
-     * since this host started is unknown, so the host's name is then derived from the name of the node.
-     */
-    private String hostOf(NodeId node) {
-        return hosts.hostOf(node)
-                .map(SeedList::addressOf)
-                .orElseGet(() -> node.value().replaceFirst("-\\d+$", ""));
-    }
-
-    private Behavior<Command> onAcceptAbsence(Nodes nodes) {
-        try {
-            peers.runTimes().renew();
-            announceRunTime(nodes);
-        } catch (IOException failure) {
-            reportWaiting(ClusterEntry.describeWriteFailure(failure));
         }
         return Behaviors.same();
     }
@@ -506,34 +444,13 @@ public final class ClusterFormation {
         if (refusal.isEmpty()) {
             peers.heardHosts().add(peerGreeting, clock.now());
             conflicts.compareWith(peerGreeting, localGreeting);
-            compareRunTimes(peerGreeting, nodes);
+            if (peerGreeting.standing() == Standing.SERVING && !peerGreeting.hasOtherRingThan(founder.ring())) {
+                peers.runTimes().onServing(peerGreeting.runTimes());
+            }
         } else if (peers.heardHosts().refuse(peerGreeting.from(), refusal.get(), clock.now())) {
             context.getLog().error("refusing a host: {}", refusal.get());
         }
         return refusal.isEmpty();
-    }
-
-    /**
-     * Records the sender's run-time counter if it serves, and reports to the host how long the sender has run without
-     * it.
-     */
-    private void compareRunTimes(HostGreeting greeting, Nodes nodes) {
-        if (greeting.standing() == Standing.SERVING && !greeting.hasOtherRingThan(founder.ring())) {
-            greeting.process().ifPresent(process -> recordServingPeer(process, greeting, nodes));
-        }
-        var absence = peers.runTimes().absence(greeting.runTimes());
-        if (!absence.equals(Absent.NONE)) {
-            host.tell(absence);
-        }
-    }
-
-    private void recordServingPeer(String process, HostGreeting greeting, Nodes nodes) {
-        // A host that starts sends a greeting, whose answer reports its absence. A host that resumes from a pause only
-        // announces its counter, so it must be sent the report without having asked.
-        if (greeting.isAnswer() && peers.runTimes().isReturning(process, greeting.runTimes())) {
-            sendAnswer(greeting.from(), nodes);
-        }
-        peers.runTimes().onServing(process, greeting.runTimes());
     }
 
     /** Refuses the request, postpones it while the host still waits for greetings, or proposes a ring. */

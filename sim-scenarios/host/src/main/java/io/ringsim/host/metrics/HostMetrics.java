@@ -19,15 +19,13 @@ import java.util.TreeMap;
  * @param down the nodes of the ring that the host sees as down, even if none of its own nodes takes part in the ring
  * @param clients the number of open CQL connections of each node that listens
  * @param peers the hosts to which this host has an open connection
- * @param pastGcGrace the tables whose {@code gc_grace_seconds} is shorter than a time that other hosts have run without this one
  */
 public record HostMetrics(
         SortedMap<NodeId, Store> stores,
         Streams streams,
         List<NodeId> down,
         SortedMap<NodeId, Integer> clients,
-        List<HostNetwork.Peer> peers,
-        List<TableId> pastGcGrace) {
+        List<HostNetwork.Peer> peers) {
     /**
      * The metrics of one node's store. Counts and times are totals since the node started.
      *
@@ -102,12 +100,11 @@ public record HostMetrics(
         down = List.copyOf(down);
         clients = Collections.unmodifiableSortedMap(new TreeMap<>(clients));
         peers = List.copyOf(peers);
-        pastGcGrace = List.copyOf(pastGcGrace);
     }
 
     /** Returns metrics that cover only streaming. */
     public static HostMetrics of(Streams streams) {
         return new HostMetrics(
-                Collections.emptySortedMap(), streams, List.of(), Collections.emptySortedMap(), List.of(), List.of());
+                Collections.emptySortedMap(), streams, List.of(), Collections.emptySortedMap(), List.of());
     }
 }

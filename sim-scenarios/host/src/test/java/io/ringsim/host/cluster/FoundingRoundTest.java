@@ -80,7 +80,7 @@ class FoundingRoundTest {
 
         HostGreeting greeting() {
             var standing = founder.hasMembers() ? Standing.MEMBER : Standing.NEW;
-            var noRunTimes = new RunTimes.Report("", "", 0, "", 0, 0, 0);
+            var noRunTimes = new RunTimes.Report("", "", 0, "", 0);
             return new HostGreeting(
                     name,
                     false,

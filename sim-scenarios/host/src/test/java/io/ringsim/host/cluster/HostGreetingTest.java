@@ -16,7 +16,7 @@ class HostGreetingTest {
             Optional.empty()));
 
     private static HostGreeting greeting(String from, int supported, int agreed, Optional<FoundingOffer> offer) {
-        var noRunTimes = new RunTimes.Report("", "", 0, "", 0, 0, 0);
+        var noRunTimes = new RunTimes.Report("", "", 0, "", 0);
         return new HostGreeting(
                 from,
                 false,
