@@ -1,5 +1,8 @@
 package io.ringsim.storage;
 
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.Set;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
@@ -44,19 +47,22 @@ public record SnapshotFiles(Disk disk) {
             "use the release of RingSim that took the snapshot, or a later one";
     private static final String MISSING_FILE_REMEDY =
             "copy the whole snapshot, and merge its parts from all data directories of its node into one directory";
-    private static final int MAX_BYTES = 256 << 20;
+    private static final int MAX_BYTES = 16 << 20;
     private static final WireCodec CODEC = new WireCodec(MAX_BYTES);
 
-    /** Limits a search that follows a loop of symbolic links. */
+    /** The depth to which a backup directory is searched. */
     private static final int MAX_DEPTH = 8;
 
     /** Returns the snapshots below a directory of the host, or this instance if no directory is given. */
     SnapshotFiles rootedAt(Optional<Path> root) throws IOException {
-        if (root.isPresent() && !Files.isDirectory(root.get())) {
-            throw new IOException(
-                    root.get().toAbsolutePath() + " is not a directory on this host; copy the snapshots there");
+        return root.isPresent() ? new SnapshotFiles(backupAt(root.get())) : this;
+    }
+
+    private static RealDisk backupAt(Path root) throws IOException {
+        if (!Files.isDirectory(root)) {
+            throw new IOException(root.toAbsolutePath() + " is not a directory on this host; copy the snapshots there");
         }
-        return root.isPresent() ? new SnapshotFiles(RealDisk.at(root.get())) : this;
+        return RealDisk.at(root);
     }
 
     private static String directoryOf(String name) {
@@ -102,6 +108,9 @@ public record SnapshotFiles(Disk disk) {
         WholeFiles.write(disk, child(directory, "schema.cql"), cql.getBytes(StandardCharsets.UTF_8));
         disk.syncDirectory(directory);
         var body = CODEC.write(manifest);
+        if (Integer.BYTES + body.length > MAX_BYTES) {
+            throw new IOException("the manifest of the snapshot would be too large; take one snapshot per keyspace");
+        }
         var content = ByteBuffer.allocate(Integer.BYTES + body.length);
         content.putInt(Bytes.wrap(body).crc32c()).put(body);
         WholeFiles.replace(disk, child(directory, MANIFEST), content.array());
@@ -130,32 +139,65 @@ public record SnapshotFiles(Disk disk) {
 
     /** Returns the complete snapshots, as {@link Snapshots.Find} describes. */
     public Snapshots.Found find(Optional<Path> root) throws IOException {
-        var snapshots = new ArrayList<Snapshots.Stored>();
-        var problems = new ArrayList<String>();
-        var startDirectory = root.isPresent() ? "" : ROOT;
-        rootedAt(root).collectSnapshots(root, startDirectory, /* depth= */ 0, snapshots, problems);
-        return new Snapshots.Found(snapshots, problems);
+        var search = new Search(root, new ArrayList<>(), new ArrayList<>(), new TreeSet<>());
+        if (root.isPresent()) {
+            var backup = backupAt(root.get());
+            new SnapshotFiles(backup).searchBackup(backup, search, /* directory= */ "", List.of());
+        } else {
+            for (var name : names()) {
+                if (disk.list(directoryOf(name)).contains(MANIFEST)) {
+                    addSnapshot(search, directoryOf(name));
+                }
+            }
+        }
+        return new Snapshots.Found(search.snapshots(), search.problems());
     }
 
-    /** Searches a directory recursively. Adds each complete snapshot, and a message for each damaged one, to the lists. */
-    private void collectSnapshots(
-            Optional<Path> root, String directory, int depth, List<Snapshots.Stored> snapshots, List<String> problems)
+    /**
+     * The results of a search so far.
+     *
+     * @param problems a message for each damaged snapshot
+     * @param visited the real paths of the searched directories, to which several symbolic links can lead
+     */
+    private record Search(
+            Optional<Path> root, List<Snapshots.Stored> snapshots, List<String> problems, Set<Path> visited) {
+        void addProblem(String startingWithPath) {
+            problems.add(prefixOf(root) + startingWithPath);
+        }
+    }
+
+    private void addSnapshot(Search search, String directory) throws IOException {
+        try {
+            search.snapshots().add(new Snapshots.Stored(search.root(), directory, readManifest(directory)));
+        } catch (CorruptFileException corrupt) {
+            search.addProblem(String.valueOf(corrupt.getMessage()));
+        }
+    }
+
+    /**
+     * Searches a directory of a backup recursively.
+     *
+     * @param ancestors the real paths of the directories through which the search has reached this one
+     */
+    private void searchBackup(RealDisk backup, Search search, String directory, List<Path> ancestors)
             throws IOException {
+        var realPath = backup.realPath(directory);
+        if (ancestors.stream().anyMatch(ancestor -> ancestor.startsWith(realPath))) {
+            search.addProblem(directory + " is a symbolic link to a directory above it; remove the link");
+            return;
+        } else if (!search.visited().add(realPath)) {
+            return;
+        }
         var names = disk.list(directory);
         if (names.contains(MANIFEST)) {
-            try {
-                snapshots.add(new Snapshots.Stored(root, directory, readManifest(directory)));
-            } catch (CorruptFileException corrupt) {
-                problems.add(prefixOf(root) + corrupt.getMessage());
-            }
-        } else if (root.isPresent() && containsSSTables(names)) {
-            // This is no problem among the node's own snapshots, where it means that one is being taken or deleted.
-            problems.add(prefixOf(root) + directory + " has SSTables, but their " + MANIFEST + " is missing; "
-                    + MISSING_FILE_REMEDY);
-        } else if (depth < MAX_DEPTH) {
+            addSnapshot(search, directory);
+        } else if (containsSSTables(names)) {
+            search.addProblem(directory + " has SSTables, but their " + MANIFEST + " is missing; " + MISSING_FILE_REMEDY);
+        } else if (ancestors.size() < MAX_DEPTH) {
+            var path = Stream.concat(ancestors.stream(), Stream.of(realPath)).toList();
             for (var name : TableDirectories.subdirectories(disk, directory)) {
                 if (mayHoldSnapshots(directory, name)) {
-                    collectSnapshots(root, child(directory, name), depth + 1, snapshots, problems);
+                    searchBackup(backup, search, child(directory, name), path);
                 }
             }
         }
@@ -180,12 +222,18 @@ public record SnapshotFiles(Disk disk) {
     boolean verify(Snapshots.Stored snapshot, TableId table, long generation) throws IOException {
         var source = rootedAt(snapshot.root()).disk;
         var directory = directoryOf(snapshot.directory(), table);
-        var problems = SSTableVerifier.verify(source, directory, new SSTableId(generation));
+        var prefix = prefixOf(snapshot.root());
+        List<CorruptFileException> problems;
+        try {
+            problems = SSTableVerifier.verify(source, directory, new SSTableId(generation));
+        } catch (IllegalArgumentException invalid) {
+            var manifest = prefix + child(snapshot.directory(), MANIFEST);
+            throw new IOException(manifest + " lists an invalid SSTable; use another copy of the snapshot", invalid);
+        }
         if (problems.isEmpty()) {
             return true;
         }
         var corrupt = problems.get(0);
-        var prefix = prefixOf(snapshot.root());
         var remedy = "replace the file with an intact copy, or move " + prefix + snapshot.directory()
                 + " away to load only the snapshots of the other nodes";
         throw new IOException(

@@ -81,6 +81,16 @@ public final class HostProcess implements AutoCloseable {
     }
 
     /**
+     * Checks the token file and the directories of a host, as a start does. Changes nothing.
+     *
+     * @throws IOException if the host could not use one of them
+     */
+    public static void check(HostConfig config) throws IOException {
+        AdminToken.read(config.admin().tokenFile());
+        config.directories().check(config.settings().directorySettings());
+    }
+
+    /**
      * Starts a host, and runs a check after it has locked its data directory and before it binds any port.
      *
      * @throws IOException if the data directory is locked or belongs to another ring, or if an address cannot be bound

@@ -363,12 +363,21 @@ public final class HostKeys {
         return directories;
     }
 
+    /** Reports an error and returns true if an address, with or without a port, is an IPv6 address. */
+    private boolean rejectIpv6(String key, String address) {
+        boolean isIpv6 = address.matches("\\[?[0-9a-fA-F]*:[0-9a-fA-F]*:.*");
+        if (isIpv6) {
+            reportInvalid(key, "'" + address + "' is an IPv6 address, but only IPv4 is supported", "use an IPv4 address or a DNS name");
+        }
+        return isIpv6;
+    }
+
     /** Returns the seeds as {@code ADDRESS:PORT}. */
     private List<String> seeds() {
         var seeds = read(
                 "seeds", List.<String>of(), config -> config.getStringList("seeds"), "use the form [\"ADDRESS:PORT\"]");
         for (var seed : seeds) {
-            if (!seed.matches("[^\\s:]+:\\d{1,5}")) {
+            if (!rejectIpv6("seeds", seed) && !seed.matches("[^\\s:]+:\\d{1,5}")) {
                 reportInvalid(
                         "seeds",
                         "'" + seed + "' is not of the form ADDRESS:PORT",
@@ -388,6 +397,7 @@ public final class HostKeys {
     public HostSettings settings() {
         checkKeys(ROOT, keys.root(), DEFAULTS.root());
         checkMode();
+        Stream.of("listen-address", "bind-address", "admin.address").forEach(key -> rejectIpv6(key, text(key)));
         read(RepairSchedule.KEY, Optional.empty(), RepairSchedule::of, "use a duration of 1s or more, such as 1d");
         var host = hostName();
         var location = new Location(text("datacenter"), text("rack"));

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import java.lang.reflect.Modifier;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -57,6 +58,7 @@ import org.apiguardian.api.API;
  *
  * <p>The nested records are the messages of the host's {@linkplain #ref actor}, and the methods send them. They are immutable, and
  * are not serializable: send them within the actor system. {@link Operate} runs every operation; see {@link CommandWithOutcome}.
+ * Their constructors throw a {@link NullPointerException} for a null, which would otherwise fail the host.
  */
 public final class RingHost {
     /** The messages that a host accepts. */
@@ -88,7 +90,12 @@ public final class RingHost {
     }
 
     /** Requests a snapshot of the host and its nodes. */
-    public record GetState(ActorRef<? super State> replyTo) implements Command {}
+    public record GetState(ActorRef<? super State> replyTo) implements Command {
+        /** Rejects null. */
+        public GetState {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Waits until the host is ready, as {@link Ring#ready} does. There is no timeout.
@@ -96,7 +103,12 @@ public final class RingHost {
      * @param replyTo receives {@code Completed}; or {@code Failed} with the reason, if the host cannot start or stops; or
      *     {@code Refused} if it has been drained
      */
-    public record AwaitReady(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
+    public record AwaitReady(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
+        /** Rejects null. */
+        public AwaitReady {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Requests the actor and the CQL address of a node of this host. Does not wait for the host to start: see {@link AwaitReady}.
@@ -105,7 +117,10 @@ public final class RingHost {
      */
     public record FindNode(NodeId node, ActorRef<? super Found> replyTo) implements Command {
         @API(status = API.Status.INTERNAL)
-        public FindNode {}
+        public FindNode {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
 
         /** Creates the command for the node with this name. */
         public FindNode(String node, ActorRef<? super Found> replyTo) {
@@ -122,13 +137,25 @@ public final class RingHost {
      *     left the ring, cannot join, or cannot listen
      */
     @API(status = API.Status.INTERNAL)
-    public record AwaitNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record AwaitNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {
+        /** Rejects null. */
+        public AwaitNode {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /** A short form of {@link Operate} with a {@link Bootstrap}. */
     @API(status = API.Status.INTERNAL)
     public record BootstrapNode(
             NodeId node, Location location, List<Token> tokens, ActorRef<? super Operation.Outcome> replyTo)
             implements CommandWithOutcome {
+        /** Rejects null. */
+        public BootstrapNode {
+            requireNoNull(new Bootstrap(node, location, tokens), "request");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+
         Operate operate() {
             return new Operate(new Bootstrap(node, location, tokens), replyTo);
         }
@@ -143,7 +170,10 @@ public final class RingHost {
      */
     public record StopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
-        public StopNode {}
+        public StopNode {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
 
         /** Creates the command for the node with this name. */
         public StopNode(String node, ActorRef<? super Operation.Outcome> replyTo) {
@@ -160,7 +190,10 @@ public final class RingHost {
      */
     public record CrashNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
-        public CrashNode {}
+        public CrashNode {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
 
         /** Creates the command for the node with this name. */
         public CrashNode(String node, ActorRef<? super Operation.Outcome> replyTo) {
@@ -177,7 +210,10 @@ public final class RingHost {
      */
     public record StartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
-        public StartNode {}
+        public StartNode {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
 
         /** Creates the command for the node with this name. */
         public StartNode(String node, ActorRef<? super Operation.Outcome> replyTo) {
@@ -195,7 +231,10 @@ public final class RingHost {
      */
     public record CancelJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
-        public CancelJoin {}
+        public CancelJoin {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
 
         /** Creates the command for the node with this name. */
         public CancelJoin(String node, ActorRef<? super Operation.Outcome> replyTo) {
@@ -212,7 +251,13 @@ public final class RingHost {
      *     cancelled
      */
     @API(status = API.Status.INTERNAL)
-    public record ResumeJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record ResumeJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {
+        /** Rejects null. */
+        public ResumeJoin {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Runs an operation on the node that the request names. An operation on a dead node, such as a removal, runs on the
@@ -225,9 +270,9 @@ public final class RingHost {
      * @param replyTo receives exactly one outcome: when the operation ends, or when its node or the host stops
      */
     public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
-        /** Rejects null, which would otherwise fail the host. */
+        /** Rejects null, also within the request. */
         public Operate {
-            Objects.requireNonNull(request, "request");
+            requireNoNull(request, "request");
             Objects.requireNonNull(replyTo, "replyTo");
         }
     }
@@ -238,7 +283,12 @@ public final class RingHost {
      *
      * @param replyTo receives {@code Completed}, or {@code Refused} if no removal is in progress
      */
-    public record ForceRemoval(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
+    public record ForceRemoval(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
+        /** Rejects null. */
+        public ForceRemoval {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Decommissions all nodes of the host, one at a time. Rejected unless all of them can leave. The host actor keeps
@@ -248,7 +298,12 @@ public final class RingHost {
      * @param replyTo receives the outcome after the last node has left, or at the first failure
      */
     @API(status = API.Status.INTERNAL)
-    public record Leave(boolean force, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record Leave(boolean force, ActorRef<? super Operation.Outcome> replyTo) implements Command {
+        /** Rejects null. */
+        public Leave {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Founds the ring now, with this host and all hosts without a ring that it has met ({@code ringsim admin init}).
@@ -256,7 +311,12 @@ public final class RingHost {
      * @param replyTo receives {@code Completed} once the ring is founded; {@code Refused} if this host knows of an
      *     existing ring; or {@code Failed} if a founder did not respond
      */
-    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
+    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
+        /** Rejects null. */
+        public Init {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Flushes or compacts the store of a node.
@@ -265,11 +325,24 @@ public final class RingHost {
      */
     @API(status = API.Status.INTERNAL)
     public record Maintain(NodeId node, MaintenanceTask task, ActorRef<? super Maintenance.Result> replyTo)
-            implements Command {}
+            implements Command {
+        /** Rejects null. */
+        public Maintain {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(task, "task");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /** Requests the snapshots of a running node. */
     @API(status = API.Status.INTERNAL)
-    public record ListSnapshots(NodeId node, ActorRef<? super Snapshots.SearchOutcome> replyTo) implements Command {}
+    public record ListSnapshots(NodeId node, ActorRef<? super Snapshots.SearchOutcome> replyTo) implements Command {
+        /** Rejects null. */
+        public ListSnapshots {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /** A maintenance task for a node's store. */
     @API(status = API.Status.INTERNAL)
@@ -285,7 +358,12 @@ public final class RingHost {
      *
      * @param watcher receives the current mode of each started node, and then every event
      */
-    public record Watch(ActorRef<? super Node.Event> watcher) implements Command {}
+    public record Watch(ActorRef<? super Node.Event> watcher) implements Command {
+        /** Rejects null. */
+        public Watch {
+            Objects.requireNonNull(watcher, "watcher");
+        }
+    }
 
     /**
      * Subscribes to the Prepare, File, Retry and Complete messages of all stream sessions of the host's nodes. The subscription
@@ -294,7 +372,12 @@ public final class RingHost {
      * @param watcher receives a description of each message that a node sends or receives from now on. If both ends of a
      *     session run on this host, both report the message
      */
-    public record WatchSessions(ActorRef<? super SessionMessage> watcher) implements Command {}
+    public record WatchSessions(ActorRef<? super SessionMessage> watcher) implements Command {
+        /** Rejects null. */
+        public WatchSessions {
+            Objects.requireNonNull(watcher, "watcher");
+        }
+    }
 
     /**
      * Flushes and stops all nodes, so that no commit log needs to be replayed at the next start. The host actor keeps
@@ -303,7 +386,12 @@ public final class RingHost {
      * @param replyTo receives the outcome when all nodes have stopped. It is {@code Failed} if a node could not flush, whose writes
      *     then remain in its commit log
      */
-    public record Drain(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
+    public record Drain(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
+        /** Rejects null. */
+        public Drain {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * The reply to {@link FindNode}.
@@ -385,6 +473,20 @@ public final class RingHost {
                 terminated.handle((done, failure) -> RingException.outcomeOf(failure == null ? notRunning : failure));
         this.notRunning = notRunning;
         this.stop = stop;
+    }
+
+    /** Throws a {@link NullPointerException} that names the place of a null in a value, or in its public records. */
+    private static void requireNoNull(Object value, String name) {
+        var type = Objects.requireNonNull(value, name).getClass();
+        if (type.isRecord() && Modifier.isPublic(type.getModifiers())) {
+            for (var component : type.getRecordComponents()) {
+                try {
+                    requireNoNull(component.getAccessor().invoke(value), name + "." + component.getName());
+                } catch (ReflectiveOperationException inaccessible) {
+                    throw new IllegalStateException(inaccessible);
+                }
+            }
+        }
     }
 
     /** Starts a host as a system actor, if this member has the role. */
@@ -526,6 +628,7 @@ public final class RingHost {
      * @param request the operation, which names a node of this host, a new node or a dead node
      */
     public RingOperation operate(Request request) {
+        requireNoNull(request, "request"); // another actor creates the message
         return run(replyTo -> new Operate(request, replyTo));
     }
 

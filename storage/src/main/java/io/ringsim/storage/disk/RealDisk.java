@@ -1,5 +1,6 @@
 package io.ringsim.storage.disk;
 
+import java.nio.file.LinkOption;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.disk.DiskPath;
 import java.io.Closeable;
@@ -156,10 +157,25 @@ public final class RealDisk implements Disk {
             if (Files.isDirectory(file)) {
                 throw new FileSystemException(path, null, "is a directory");
             }
-            return wrap(path, FileChannel.open(file, options));
+            if (!isSpecial(file)) {
+                return wrap(path, FileChannel.open(file, options));
+            }
         } catch (IOException cause) {
             throw translateFailure(path, cause);
         }
+        throw new CorruptFileException(
+                path, path + " is a pipe, a device, or a broken or looping link", "replace it with a regular file");
+    }
+
+    /** Returns true unless the entry is a regular file or links to one. Opening a pipe would block for ever. */
+    private static boolean isSpecial(Path file) throws IOException {
+        var entry = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        return entry.isSymbolicLink() ? !Files.isRegularFile(file) : entry.isOther();
+    }
+
+    /** Returns the absolute path of an existing file or directory, with all symbolic links resolved. */
+    public Path realPath(String path) throws IOException {
+        return resolve(path).toRealPath();
     }
 
     /** Disables memory mapping on Windows, which cannot delete a mapped file until the map is garbage collected. */

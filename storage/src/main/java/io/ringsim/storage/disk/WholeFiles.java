@@ -21,6 +21,7 @@ public final class WholeFiles {
             if (size < minBytes || size > maxBytes) {
                 throw new CorruptFileException(path, 0, "invalid file size of " + size + " bytes", remedy);
             }
+            HeapLimit.check(path, size);
             var content = ByteBuffer.allocate((int) size);
             file.readFully(content, 0);
             return content.array();

@@ -1,5 +1,7 @@
 package io.ringsim.storage.sstable;
 
+import java.io.IOException;
+import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.network.wire.MalformedException;
 import io.ringsim.network.wire.Varint;
 import io.ringsim.storage.disk.CorruptFileException;
@@ -83,9 +85,10 @@ final class ChunkTable {
         return body.flip();
     }
 
-    private static ChunkTable readIrregular(ByteBuffer body, int chunkLength) throws MalformedException {
+    private static ChunkTable readIrregular(ByteBuffer body, int chunkLength, String path) throws MalformedException, IOException {
         long dataLength = Varint.get(body);
         int chunks = Varint.getInt(body, body.remaining());
+        HeapLimit.check(path, 2L * chunks * Long.BYTES);
         var offsets = new long[chunks + 1];
         var starts = new long[chunks + 1];
         offsets[0] = DataHeader.BYTES;
@@ -105,11 +108,11 @@ final class ChunkTable {
         return new ChunkTable(dataLength, chunkLength, chunks, offsets, starts);
     }
 
-    static ChunkTable read(ByteBuffer body, int chunkLength, String path) throws CorruptFileException {
+    static ChunkTable read(ByteBuffer body, int chunkLength, String path) throws IOException {
         try {
             long dataLength = Varint.get(body);
             if (dataLength == 0) {
-                return readIrregular(body, chunkLength);
+                return readIrregular(body, chunkLength, path);
             }
             int chunks = Varint.getInt(body, body.remaining());
             // The first test keeps a corrupt length from overflowing the chunk count.
@@ -118,6 +121,7 @@ final class ChunkTable {
                 throw new MalformedException(
                         dataLength + " bytes of data do not match " + chunks + " chunks of " + chunkLength);
             }
+            HeapLimit.check(path, (long) chunks * Long.BYTES);
             var offsets = new long[chunks + 1];
             offsets[0] = DataHeader.BYTES;
             for (int i = 0; i < chunks; i++) {

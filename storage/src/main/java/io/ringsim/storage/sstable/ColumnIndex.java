@@ -125,7 +125,7 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
         int flags = Varint.getInt(from, DELETED | STATIC);
         var deletion = (flags & DELETED) == 0 ? Deletion.LIVE : RowCodec.readDeletion(from);
         int count = Varint.getInt(from, from.remaining());
-        var blocks = new ArrayList<Block>(count);
+        var blocks = new ArrayList<Block>();
         long offset = headerLength;
         for (int i = 0; i < count; i++) {
             var first = RowCodec.readSliceBound(from);

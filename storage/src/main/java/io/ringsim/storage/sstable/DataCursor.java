@@ -1,5 +1,6 @@
 package io.ringsim.storage.sstable;
 
+import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.storage.disk.CorruptFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,6 +105,7 @@ final class DataCursor {
     }
 
     private ByteBuffer readAcrossChunks(int length) throws IOException {
+        checkAllocation(length);
         var joined = buffers.joinBuffer(length);
         while (joined.hasRemaining()) {
             int offset = loadChunk();
@@ -112,6 +114,11 @@ final class DataCursor {
             position += partLength;
         }
         return joined.flip();
+    }
+
+    /** Throws if a value of this size is too large for the heap. */
+    void checkAllocation(long bytes) throws IOException {
+        HeapLimit.check(file.file().path(), bytes);
     }
 
     /** Returns the number of bytes up to the end of the current chunk, but at most {@code count}. */

@@ -1,5 +1,6 @@
 package io.ringsim.storage.sstable;
 
+import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.network.wire.MalformedException;
 import io.ringsim.storage.disk.CorruptFileException;
@@ -109,6 +110,7 @@ final class DataFile implements Closeable {
             if (storedLength == plainLength) {
                 return stored.slice();
             }
+            HeapLimit.check(file.path(), plainLength);
             var plain = buffers.plainArray(plainLength);
             buffers.compressor(compression).decompress(stored, plain, plainLength);
             return ByteBuffer.wrap(plain, 0, plainLength).slice();

@@ -1,5 +1,6 @@
 package io.ringsim.storage.sstable;
 
+import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.storage.disk.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,6 +56,7 @@ final class FileView implements Closeable {
         if (!isInFile) {
             throw Header.corrupt(path(), size, "the file ends before offset " + (offset + length));
         }
+        HeapLimit.check(path(), length); // callers copy a mapped region too
         int offsetInSegment = (int) (offset & (SEGMENT_BYTES - 1));
         if (segments.length > 0 && offsetInSegment <= SEGMENT_BYTES - length) {
             return segments[(int) (offset >>> SEGMENT_POWER)].slice(offsetInSegment, length);

@@ -93,6 +93,7 @@ final class LargeRowReader implements Iterator<Cell> {
 
     private void extendWindow(ByteBuffer undecoded) throws IOException {
         int addedBytes = (int) Math.min(Math.max(WINDOW_BYTES, undecoded.remaining()), end - cursor.position());
+        cursor.checkAllocation((long) undecoded.remaining() + addedBytes);
         window = ByteBuffer.allocate(undecoded.remaining() + addedBytes).put(undecoded);
         while (window.hasRemaining()) {
             window.put(cursor.readBytes(cursor.limitToChunkEnd(window.remaining())));

@@ -109,12 +109,7 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
 
         /** Returns the body of a {@link SmallFile} component, after checking it against the statistics. */
         private ByteBuffer read(Component component) throws IOException {
-            var file = SmallFile.read(disk, path(component), component);
-            var part = part(component);
-            if (file.checksum() != part.checksum() || file.size() != part.size()) {
-                throw Header.corrupt(path(component), 0, "the file is intact, but belongs to another SSTable");
-            }
-            return file.body();
+            return SmallFile.read(disk, path(component), component, part(component)).body();
         }
 
         private Statistics.Part part(Component component) throws IOException {

@@ -59,6 +59,8 @@ public final class SSTableVerifier {
             check.run();
         } catch (CorruptFileException corrupt) {
             problems.add(corrupt);
+        } catch (NoSuchFileException missing) {
+            problems.add(Header.corrupt(missing.getFile(), 0, "the file is missing", missing));
         } catch (UncheckedIOException wrapped) {
             if (!(wrapped.getCause() instanceof CorruptFileException corrupt)) {
                 throw wrapped.getCause();
@@ -69,7 +71,7 @@ public final class SSTableVerifier {
 
     /** Verifies each file by itself and, if all are intact, their content. Corrupt statistics end the verification. */
     private void verifyAll() throws IOException {
-        var stored = readStatistics();
+        var stored = Statistics.read(disk, path(Component.STATISTICS));
         for (var component : stored.allComponents()) {
             runCheck(() -> verifyComponent(component, stored));
         }
@@ -80,35 +82,18 @@ public final class SSTableVerifier {
         }
     }
 
-    private Statistics readStatistics() throws IOException {
-        var path = path(Component.STATISTICS);
-        try {
-            return Statistics.read(disk, path);
-        } catch (NoSuchFileException missing) {
-            throw Header.corrupt(path, 0, "the file is missing", missing);
-        }
-    }
-
     private void verifyComponent(Component component, Statistics stored) throws IOException {
         var path = path(component);
-        if (!disk.exists(path)) {
-            throw Header.corrupt(path, 0, "the file is missing");
-        }
         switch (component) {
             case DATA ->
                 verifyChecksum(path, new CRC32(), stored.part(component).orElseThrow());
             case INDEX ->
                 verifyChecksum(path, new CRC32C(), stored.part(component).orElseThrow());
-            case SUMMARY, FILTER, COMPRESSION_INFO -> {
-                var part = stored.part(component).orElseThrow();
-                var file = SmallFile.read(disk, path, component);
-                if (file.checksum() != part.checksum() || file.size() != part.size()) {
-                    throw Header.corrupt(path, 0, "the file is intact, but belongs to another SSTable");
-                }
-            }
+            case SUMMARY, FILTER, COMPRESSION_INFO ->
+                SmallFile.read(disk, path, component, stored.part(component).orElseThrow());
             case DIGEST -> {
-                long digest = Integer.toUnsignedLong(
-                        stored.part(Component.DATA).orElseThrow().checksum());
+                var data = stored.part(Component.DATA).orElseThrow(() -> Header.corrupt(path, 0, "there is no data"));
+                long digest = Integer.toUnsignedLong(data.checksum());
                 if (!SSTableFiles.readText(disk, path).equals(Long.toString(digest))) {
                     throw Header.corrupt(path, 0, "the digest does not match that of the data, " + digest);
                 }

@@ -1,5 +1,6 @@
 package io.ringsim.storage.sstable;
 
+import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
@@ -13,16 +14,26 @@ import java.util.zip.CRC32C;
  * @param size the size of the file, in bytes
  */
 record SmallFile(ByteBuffer body, int checksum, long size) {
-    /** The maximum size of such a component, which bounds the allocation for reading it. */
+    /** The maximum size of such a component. */
     static final int LIMIT = 1 << 30;
 
-    static SmallFile read(Disk disk, String path, Component component) throws IOException {
+    /** Reads a component, and checks it against its size and checksum in the statistics. */
+    static SmallFile read(Disk disk, String path, Component component, Statistics.Part expected) throws IOException {
+        var file = read(disk, path, component, Math.min(LIMIT, expected.size()));
+        if (file.checksum() != expected.checksum() || file.size() != expected.size()) {
+            throw Header.corrupt(path, 0, "the file is intact, but belongs to another SSTable");
+        }
+        return file;
+    }
+
+    static SmallFile read(Disk disk, String path, Component component, long maxBytes) throws IOException {
         try (var file = disk.openRead(path)) {
             long size = file.size();
-            if (size < Header.BYTES + Integer.BYTES || size > LIMIT) {
+            if (size < Header.BYTES + Integer.BYTES || size > maxBytes) {
                 throw Header.corrupt(
                         path, size, "invalid size of " + size + " bytes for a " + component.suffix() + " file");
             }
+            HeapLimit.check(path, size);
             var content = ByteBuffer.allocate((int) size);
             file.readFully(content, 0);
             content.flip();

@@ -61,6 +61,9 @@ record Statistics(
     /** An upper bound on the serialized size of all fields that {@link #maxSize} does not measure. */
     private static final int MAX_FIXED_BYTES = 1024;
 
+    /** An upper bound on the size of the file, in which only two keys and two clusterings can be long. */
+    private static final int MAX_FILE_BYTES = 64 << 20;
+
     private static final int MAX_UTF8_BYTES_PER_CHAR = 4;
 
     /** The components that every SSTable has, and whose size and checksum the statistics do not record. */
@@ -75,7 +78,7 @@ record Statistics(
     record Part(long size, int checksum) {}
 
     static Statistics read(Disk disk, String path) throws IOException {
-        var body = SmallFile.read(disk, path, Component.STATISTICS).body();
+        var body = SmallFile.read(disk, path, Component.STATISTICS, MAX_FILE_BYTES).body();
         try {
             return read(body);
         } catch (MalformedException cause) {

@@ -1,5 +1,7 @@
 package io.ringsim.storage.sstable;
 
+import java.io.IOException;
+import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.network.wire.MalformedException;
@@ -7,7 +9,6 @@ import io.ringsim.network.wire.Varint;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.storage.codec.TokenPrefix;
-import io.ringsim.storage.disk.CorruptFileException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -174,7 +175,7 @@ final class Summary {
      * @param partitions the number of partitions, which determines the expected number of blocks
      */
     static Summary read(ByteBuffer from, Partitioner partitioner, long indexSize, long partitions, String path)
-            throws CorruptFileException {
+            throws IOException {
         try {
             int interval = Varint.getInt(from, Integer.MAX_VALUE);
             int blocks = Varint.getInt(from, from.remaining());
@@ -182,6 +183,7 @@ final class Summary {
                 throw new MalformedException(
                         blocks + " blocks of " + interval + " keys do not match " + partitions + " partitions");
             }
+            HeapLimit.check(path, (long) blocks * (MAX_ENTRY_BYTES + ESTIMATED_KEY_BYTES));
             var summary = new Summary(partitioner, blocks);
             long offset = 0;
             long position = 0;

@@ -32,12 +32,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The steps of a {@link LoadSnapshot}: find the snapshots, add their schema, verify their files, and send each snapshot to each replica.
+ * The steps of a {@link LoadSnapshot}: find the snapshots, verify their files, add their schema, and send each snapshot to each replica.
  * One session runs at a time, because each holds the Bloom filters of a whole snapshot in memory. Loading the same rows again
  * changes nothing, so a failed load is simply repeated.
  *
- * <p>The files are verified first, because a receiver cannot tell a damaged backup from a damaged transfer. Only the
- * ranges that the snapshot's node replicated are sent, because that node may have held outdated data of other ranges. The load
+ * <p>The files are verified first, so that a damaged backup changes nothing. A receiver could not tell it from a damaged transfer.
+ * Only the ranges that the snapshot's node replicated are sent, because that node may have held outdated data of other ranges. The load
  * fails if the topology has changed by its end, because a joining node may have streamed before the rows arrived.
  */
 public final class LoadSnapshotSteps {
@@ -111,10 +111,10 @@ public final class LoadSnapshotSteps {
         return operation.planId() + "-" + sessions.size();
     }
 
-    /** Sends a command to the local store. If the command fails, the load fails with the store's reason, followed by the remedy. */
+    /** Sends a command to the local store. If the command fails, passes the store's reason to {@code onFailure}. */
     private Behavior<Command> askStore(
             Function<ActorRef<Maintenance.Result>, Snapshots.Command> command,
-            String remedy,
+            Function<String, Behavior<Command>> onFailure,
             RingKnowledge knowledge,
             Next next) {
         var replyTo = steps.context().messageAdapter(Maintenance.Result.class, Operation.StoreReplied::new);
@@ -123,7 +123,7 @@ public final class LoadSnapshotSteps {
                 Operation.StoreReplied.class,
                 knowledge,
                 (later, reply) -> reply.outcome() instanceof Maintenance.Failed failed
-                        ? steps.fail(failed.reason() + remedy)
+                        ? onFailure.apply(failed.reason())
                         : next.apply(later));
     }
 
@@ -154,12 +154,12 @@ public final class LoadSnapshotSteps {
                 .supersededTables()
                 .forEach(table -> steps.report("Warning: skipping the rows of " + table
                         + " from before a TRUNCATE or DROP between the snapshots"));
-        return addSchema(snapshotSet, operation.schema(), knowledge);
+        return verifyFiles(snapshotSet, knowledge, verified -> addSchema(snapshotSet, operation.schema(), verified));
     }
 
     /**
      * Checks that the ring can take the snapshots, adds their missing definitions to the schema, and continues with the
-     * verification of the files. Starts again if the schema has changed concurrently.
+     * deliveries. Starts again if the schema has changed concurrently.
      */
     private Behavior<Command> addSchema(SnapshotSet snapshotSet, Schema liveSchema, RingKnowledge knowledge) {
         var newSchema = snapshotSet.addedTo(liveSchema);
@@ -186,7 +186,7 @@ public final class LoadSnapshotSteps {
                         return steps.fail(failure);
                     }
                     reportCreatedTables(liveSchema, newSchema);
-                    return verifyFiles(snapshotSet, later, verified -> deliver(deliveries, verified, finalStep));
+                    return deliver(deliveries, later, finalStep);
                 });
     }
 
@@ -201,7 +201,7 @@ public final class LoadSnapshotSteps {
     private Behavior<Command> verifyFiles(SnapshotSet snapshotSet, RingKnowledge knowledge, Next next) {
         steps.report("Verifying the files");
         return askStore(
-                replyTo -> new Snapshots.Verify(snapshotSet.snapshots(), replyTo), /* remedy= */ "", knowledge, next);
+                replyTo -> new Snapshots.Verify(snapshotSet.snapshots(), replyTo), steps::refuseAsInvalid, knowledge, next);
     }
 
     private List<Delivery> deliveries(SnapshotSet snapshotSet, List<Keyspace> keyspaces) {
@@ -256,7 +256,7 @@ public final class LoadSnapshotSteps {
             return askStore(
                     replyTo -> new Snapshots.Import(
                             operation.planId(), self, delivery.snapshot(), delivery.ranges(), replyTo),
-                    RETRY_HINT,
+                    reason -> steps.fail(reason + RETRY_HINT),
                     knowledge,
                     deliverRest);
         }

@@ -1,5 +1,6 @@
 package io.ringsim.cli.host;
 
+import java.nio.file.LinkOption;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
@@ -156,7 +157,8 @@ public final class DumpCommand implements Callable<Integer> {
     private Selection select(Path target) throws IOException {
         boolean isDirectory = Files.isDirectory(target);
         if (!isDirectory && !Files.isRegularFile(target)) {
-            throw BadInputException.in(path, "no such file or directory", "specify a Data.db file or a directory");
+            boolean exists = Files.exists(target, LinkOption.NOFOLLOW_LINKS);
+            throw BadInputException.in(path, exists ? "not a regular file" : "no such file or directory", "specify a Data.db file or a directory");
         }
         DataFormat.checkEnclosing(target);
         var directory = isDirectory ? target : target.getParent();

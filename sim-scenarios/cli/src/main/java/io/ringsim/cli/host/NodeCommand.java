@@ -143,7 +143,7 @@ public final class NodeCommand implements Callable<Integer> {
 
         try {
             if (checksOnly) {
-                config.directories().check(config.settings().directorySettings());
+                HostProcess.check(config);
                 shell.out().print(storageConfHost.map(StorageConfHost::render).orElseGet(config::render));
                 return ExitCode.OK;
             }

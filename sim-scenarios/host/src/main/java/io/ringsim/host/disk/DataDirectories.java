@@ -1,5 +1,6 @@
 package io.ringsim.host.disk;
 
+import io.ringsim.input.Source;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Disk;
@@ -74,7 +75,7 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
             return Optional.empty();
         }
         try {
-            var target = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            var target = new String(Source.readBytes(file, Source.MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
             return Optional.of(nodeDirectory.toRealPath().resolve(target).normalize());
         } catch (InvalidPathException corrupt) {
             return Optional.empty(); // The next start rewrites the file.
