@@ -2,6 +2,7 @@ package io.ringsim.coordinator;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
@@ -93,7 +94,11 @@ final class ClientRequests {
     }
 
     void spawn(String namePrefix, long id, Behavior<Replicas.Event> request) {
-        inFlight.put(id, context.spawn(request, namePrefix + id));
+        spawn(namePrefix, id, request, Props.empty());
+    }
+
+    void spawn(String namePrefix, long id, Behavior<Replicas.Event> request, Props props) {
+        inFlight.put(id, context.spawn(request, namePrefix + id, props));
     }
 
     /** Spawns a request actor that does not contact replicas itself. */

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import akka.actor.typed.DispatcherSelector;
 import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ConsistencyLevel;
@@ -12,6 +13,9 @@ import java.util.function.Function;
 
 /** Starts requests that use Paxos: conditional writes and serial reads. */
 final class SerialRequests {
+    /** The conditions of a client can take long to evaluate, and must not delay the node's other actors. */
+    private static final DispatcherSelector DISPATCHER = DispatcherSelector.fromConfig("ringsim.paxos-dispatcher");
+
     private final Coordinator.Setup setup;
     private final ClientRequests requests;
     private final Replicas replicas;
@@ -80,6 +84,7 @@ final class SerialRequests {
                         replicas,
                         setup.settings().writeRequestTimeout(),
                         client,
-                        requests.coordinator())));
+                        requests.coordinator())),
+                DISPATCHER);
     }
 }

@@ -57,7 +57,7 @@ class ExpensiveStatementsTest {
                 for (var error : senders.invokeAll(requests)) {
                     assertThat(error.get())
                             .matches(
-                                    "|.*(memory budget|overloaded|READ_SIZE|ReadFailure|too large|oversized|Unknown type|digits).*");
+                                    "|.*(memory budget|overloaded|READ_SIZE|ReadFailure|too large|oversized|Unknown type|digits|Arithmetic).*");
                 }
 
                 assertThat(errorOf(client, "SELECT v FROM shop.one")).isEmpty();

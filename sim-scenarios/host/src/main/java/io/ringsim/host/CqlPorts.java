@@ -46,7 +46,14 @@ final class CqlPorts {
         var cluster = settings.ring().cluster();
         this.listeners = settings.clients()
                 .map(ports -> new CqlListeners(
-                        context, cluster, ports, layer.hosts(), parts.cql(), parts.interceptor(), owner));
+                        context,
+                        cluster,
+                        ports,
+                        settings.tuning().requests(),
+                        layer.hosts(),
+                        parts.cql(),
+                        parts.interceptor(),
+                        owner));
     }
 
     /**

@@ -68,7 +68,11 @@ final class LocalCoordinator {
         this.actor = node.actor();
         this.state = node.state();
         this.session = new DirectSession(
-                system, actor, new CqlClusterInfo(settings.ring().cluster(), any -> Optional.empty()), state);
+                system,
+                actor,
+                new CqlClusterInfo(settings.ring().cluster(), any -> Optional.empty()),
+                settings.tuning().requests(),
+                state);
         this.clock = Clock.of(system);
         this.hasEphemeralVolume =
                 FollowKeys.read(system).filter(Following::isEphemeral).isPresent();

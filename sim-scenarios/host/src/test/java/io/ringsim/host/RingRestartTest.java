@@ -34,6 +34,8 @@ class RingRestartTest {
         akka.cluster { seed-node-timeout = 100ms, jmx.enabled = off }
         ringsim.host { initial-hosts = 1, nodes = 2, rack = a }
         ringsim.blocking-io-dispatcher.thread-pool-executor.keep-alive-time = 200ms
+        ringsim.statement-dispatcher.thread-pool-executor.keep-alive-time = 200ms
+        ringsim.paxos-dispatcher.thread-pool-executor.keep-alive-time = 200ms
         """));
         try {
             var system = kit.system();

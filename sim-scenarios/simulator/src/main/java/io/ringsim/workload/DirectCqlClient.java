@@ -42,7 +42,12 @@ final class DirectCqlClient implements CqlClient {
 
         pendingCallbacks.add(callback);
         if (session == null) {
-            session = new DirectSession(ring.system(), node.process(), CLUSTER, state.get());
+            session = new DirectSession(
+                    ring.system(),
+                    node.process(),
+                    CLUSTER,
+                    node.tuningAt(ring.now()).requests(),
+                    state.get());
         }
         session.updateState(state.get());
 

@@ -18,6 +18,9 @@ public final class PasswordHashes {
      */
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
 
+    /** A well-formed hash of the default cost, which stands in for a missing one. */
+    private static final String PLACEHOLDER = "$2a$" + COST + "$" + ".".repeat(53);
+
     private PasswordHashes() {}
 
     public static boolean isHash(String text) {
@@ -33,10 +36,10 @@ public final class PasswordHashes {
         return BCrypt.withDefaults().hashToString(COST, password.toCharArray());
     }
 
-    /** Returns true if {@code hash} is a hash of the password. */
+    /** Returns true if {@code hash} is a hash of the password. Takes as long if it is no hash at all. */
     public static boolean matches(String hash, String password) {
-        return isHash(hash)
-                && isWithinMaxLength(password)
-                && BCrypt.verifyer().verify(password.toCharArray(), hash).verified;
+        return isWithinMaxLength(password)
+                && BCrypt.verifyer().verify(password.toCharArray(), isHash(hash) ? hash : PLACEHOLDER).verified
+                && isHash(hash);
     }
 }

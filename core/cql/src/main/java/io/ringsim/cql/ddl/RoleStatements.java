@@ -4,6 +4,7 @@ import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
@@ -195,7 +196,7 @@ final class RoleStatements {
                         text(role.name()),
                         flag(role.isSuperuser()),
                         flag(role.canLogIn()),
-                        Value.of(OPTIONS_TYPE.serialize(List.of())),
+                        Value.of(OPTIONS_TYPE.serialize(List.of(), StatementBudget.unlimited())),
                         text("ALL")))
                 .toList();
         return RowsResponse.of(columns, rows, Optional.empty(), List.of());

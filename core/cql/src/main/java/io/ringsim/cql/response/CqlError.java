@@ -61,6 +61,10 @@ public sealed class CqlError extends RuntimeException permits InvalidRequestExce
         return new CqlError(new Error(ErrorCode.UNAUTHORIZED, message));
     }
 
+    public static CqlError overloaded(String message) {
+        return new CqlError(new Error(ErrorCode.OVERLOADED, message));
+    }
+
     /** Returns an INVALID error stating that the named feature is not supported. */
     public static InvalidRequestException unsupported(String feature) {
         return invalid(feature + " is not supported");

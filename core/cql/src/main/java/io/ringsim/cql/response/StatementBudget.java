@@ -1,12 +1,12 @@
 package io.ringsim.cql.response;
 
-import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
-import com.datastax.oss.protocol.internal.response.Error;
 import io.ringsim.network.MemoryBudget;
+import java.util.Comparator;
 
 /**
  * The estimated heap that one statement uses. Code whose output can be much larger than its input charges the budget
- * before it allocates. The steps of a statement run one at a time, so only {@link #close} is thread-safe.
+ * before it allocates. Each charge also checks the deadline of the request; a loop that charges nothing calls
+ * {@link #checkDeadline}. The steps of a statement run one at a time, so only {@link #close} is thread-safe.
  */
 public final class StatementBudget {
     /** The estimated heap of a value, in addition to its bytes. */
@@ -23,28 +23,34 @@ public final class StatementBudget {
 
     private final MemoryBudget nodeBudget;
     private final long limitBytes;
+    private final Runnable deadlineCheck;
     private long usedBytes;
     private long reservedBytes = RESERVATION_BYTES;
     private boolean isClosed;
 
-    /** Creates a budget that counts toward no node's limit, and need not be closed. */
+    /** Creates a budget that counts toward no node's limit, has no deadline, and need not be closed. */
     public StatementBudget() {
-        this(new MemoryBudget(Long.MAX_VALUE));
+        this(new MemoryBudget(Long.MAX_VALUE), () -> {});
     }
 
-    /** Creates a budget whose peak also counts toward the budget of all statements of a node, until it is closed. */
-    public StatementBudget(MemoryBudget nodeBudget) {
-        this(nodeBudget, MAX_BYTES);
+    /**
+     * Creates a budget whose peak also counts toward the budget of all statements of a node, until it is closed.
+     *
+     * @param deadlineCheck throws a {@link CqlError} if the request must stop
+     */
+    public StatementBudget(MemoryBudget nodeBudget, Runnable deadlineCheck) {
+        this(nodeBudget, MAX_BYTES, deadlineCheck);
     }
 
-    private StatementBudget(MemoryBudget nodeBudget, long limitBytes) {
+    private StatementBudget(MemoryBudget nodeBudget, long limitBytes, Runnable deadlineCheck) {
+        this.deadlineCheck = deadlineCheck;
         this.nodeBudget = nodeBudget;
         this.limitBytes = limitBytes;
     }
 
     /** Returns a budget without a limit, for tools that serve no clients. */
     public static StatementBudget unlimited() {
-        return new StatementBudget(new MemoryBudget(Long.MAX_VALUE), Long.MAX_VALUE);
+        return new StatementBudget(new MemoryBudget(Long.MAX_VALUE), Long.MAX_VALUE, () -> {});
     }
 
     /**
@@ -54,12 +60,26 @@ public final class StatementBudget {
      * @throws CqlError INVALID if the statement exceeds its limit, or OVERLOADED if the node has reached its own
      */
     public void charge(long bytes, String purpose) {
+        checkDeadline();
         usedBytes += bytes;
         if (usedBytes > limitBytes) {
             throw limitExceededError(purpose);
         } else if (usedBytes > reservedBytes) {
             reserve();
         }
+    }
+
+    /** Throws a {@link CqlError} if the request has timed out, or its client has disconnected. */
+    public void checkDeadline() {
+        deadlineCheck.run();
+    }
+
+    /** Returns a comparator that checks the deadline first. A comparison can take as long as its larger value needs. */
+    public <T> Comparator<T> checking(Comparator<T> order) {
+        return (left, right) -> {
+            checkDeadline();
+            return order.compare(left, right);
+        };
     }
 
     /** Rejects a number of values that no budget could hold, before a decoder creates them. */
@@ -83,8 +103,7 @@ public final class StatementBudget {
         if (isClosed) {
             return;
         } else if (nodeBudget.isFull()) {
-            throw new CqlError(new Error(
-                    ErrorCode.OVERLOADED, "Server is in overloaded state. Running statements use too much memory"));
+            throw CqlError.overloaded("Server is in overloaded state. Running statements use too much memory");
         }
         nodeBudget.add(usedBytes + RESERVATION_BYTES - reservedBytes);
         reservedBytes = usedBytes + RESERVATION_BYTES;

@@ -9,6 +9,9 @@ import java.util.Map;
 
 /** The options of a storage-attached index (SAI) that decide which rows a query finds. */
 public record SaiOptions(boolean isCaseSensitive, boolean normalizes, boolean foldsToAscii, Similarity similarity) {
+    /** Normalization can take quadratic time. It is skipped for values that are far too large for the index. */
+    private static final int MAX_NORMALIZED_BYTES = 32 << 10;
+
     /** Reads the options of an index definition, with Cassandra's defaults. */
     public static SaiOptions of(Map<String, String> options) {
         return new SaiOptions(
@@ -32,7 +35,9 @@ public record SaiOptions(boolean isCaseSensitive, boolean normalizes, boolean fo
             return value;
         }
         var cased = isCaseSensitive ? value.toUtf8() : value.toUtf8().toLowerCase(Locale.ROOT);
-        var normalized = normalizes ? Normalizer.normalize(cased, Normalizer.Form.NFC) : cased;
+        var normalized = normalizes && value.size() <= MAX_NORMALIZED_BYTES
+                ? Normalizer.normalize(cased, Normalizer.Form.NFC)
+                : cased;
         return Bytes.utf8(foldsToAscii ? AsciiFolding.fold(normalized) : normalized);
     }
 }

@@ -143,7 +143,7 @@ public final class TableProperties {
     }
 
     private static boolean isInt(String value) {
-        return value.matches("-?\\d+") && new BigInteger(value).bitLength() < Integer.SIZE;
+        return value.matches("-?\\d+") && new BigInteger(ValueText.checkLength(value)).bitLength() < Integer.SIZE;
     }
 
     /** Returns the entries of a map-valued property, such as {@code compaction}. */

@@ -115,8 +115,13 @@ final class ClientConnections {
         var subscription = new EventSubscription(events.first(), codec);
         subscriptions.add(subscription);
         processConnectionCount.incrementAndGet();
-        var requests =
-                new RequestExecutor(services.processor, cache, services.timestamps, interceptor, services.authorizer);
+        var requests = new RequestExecutor(
+                services.processor,
+                services.processor.newQueue(),
+                cache,
+                services.timestamps,
+                interceptor,
+                services.authorizer);
         var tracer = new Tracer(services.processor, services.timestamps, clientAddress);
         var connection = new CqlConnection(
                 requests, tracer, subscription, codec, services.authenticator, clientAddress.getHostAddress());

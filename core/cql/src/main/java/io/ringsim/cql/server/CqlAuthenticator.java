@@ -3,6 +3,7 @@ package io.ringsim.cql.server;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import com.datastax.oss.protocol.internal.response.Error;
 import io.ringsim.cql.ddl.PasswordHashes;
+import io.ringsim.cql.ddl.Role;
 import io.ringsim.cql.ddl.Roles;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.statement.Login;
@@ -12,13 +13,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Authenticates clients against the users in the configuration and the roles in the schema.
  *
  * <p>Verifying a bcrypt hash is slow. These checks therefore run one at a time on the blocking dispatcher, so a
- * client that guesses passwords uses at most one core. Configured users with an unhashed password do not wait in this queue.
+ * client that guesses passwords uses at most one core. A configured user who sends the correct unhashed password
+ * does not wait in this queue. Every other attempt costs one hash, so that its time does not reveal which names exist.
  */
 final class CqlAuthenticator {
     /**
@@ -58,8 +61,9 @@ final class CqlAuthenticator {
      * with a {@link CqlError} if the credentials are invalid, and the failure is logged.
      *
      * @param client the client's address, for the log
+     * @param isClosed whether the client has disconnected, so that its check can be skipped
      */
-    CompletionStage<Login> authenticate(byte[] credentials, String client) {
+    CompletionStage<Login> authenticate(byte[] credentials, String client, BooleanSupplier isClosed) {
         var parts = new String(credentials, StandardCharsets.UTF_8).split("\0", -1);
         if (parts.length != 3) {
             failedLogins.record(/* user= */ "", client, "malformed credentials");
@@ -67,27 +71,29 @@ final class CqlAuthenticator {
         }
         var user = parts[1];
         var password = parts[2];
-        boolean needsBcrypt = !passwords.byUser().containsKey(user) || passwords.isHashed(user);
-        if (needsBcrypt) {
-            return enqueueCheck(user, password, client);
-        }
-        return passwords.matches(user, password)
+        return !passwords.isHashed(user) && passwords.matches(user, password)
                 ? CompletableFuture.completedFuture(new Login(user, configuredUsers(), /* roleCreated= */ 0))
-                : CompletableFuture.failedFuture(recordBadCredentials(user, client));
+                : enqueueCheck(user, password, client, isClosed);
     }
 
-    private synchronized CompletionStage<Login> enqueueCheck(String user, String password, String client) {
+    private synchronized CompletionStage<Login> enqueueCheck(
+            String user, String password, String client, BooleanSupplier isClosed) {
         if (pendingCheckCount == MAX_PENDING) {
             failedLogins.record(user, client, "too many pending login attempts");
-            return CompletableFuture.failedFuture(
-                    new CqlError(new Error(ErrorCode.OVERLOADED, "Too many pending login attempts; retry later")));
+            return CompletableFuture.failedFuture(CqlError.overloaded("Too many pending login attempts; retry later"));
         }
         pendingCheckCount++;
         var result = lastCheck
                 .handle((previousLogin, previousFailure) -> user)
                 .thenCompose(any -> schema.get())
                 .thenApplyAsync(
-                        currentSchema -> verifyPassword(currentSchema, user, password, client), blockingExecutor);
+                        currentSchema -> {
+                            if (isClosed.getAsBoolean()) {
+                                throw authError("The connection has closed");
+                            }
+                            return verifyPassword(currentSchema, user, password, client);
+                        },
+                        blockingExecutor);
         lastCheck = result.whenComplete((login, failure) -> onCheckFinished());
         return result;
     }
@@ -98,11 +104,11 @@ final class CqlAuthenticator {
 
     private Login verifyPassword(Schema currentSchema, String user, String password, String client) {
         var roles = new Roles(currentSchema, configuredUsers());
-        var role = roles.find(user)
-                .filter(storedRole -> passwords.isHashed(user)
-                        ? passwords.matches(user, password)
-                        : PasswordHashes.matches(storedRole.hash(), password))
-                .orElseThrow(() -> recordBadCredentials(user, client));
+        var found = roles.find(user);
+        boolean isMatch = passwords.isHashed(user)
+                ? passwords.matches(user, password)
+                : PasswordHashes.matches(found.map(Role::hash).orElse(""), password);
+        var role = found.filter(any -> isMatch).orElseThrow(() -> recordBadCredentials(user, client));
         if (!role.canLogIn()) {
             failedLogins.record(user, client, "the role is not permitted to log in");
             throw authError(user + " is not permitted to log in");

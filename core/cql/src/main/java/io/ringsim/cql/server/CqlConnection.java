@@ -37,7 +37,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +83,7 @@ final class CqlConnection {
     private final ConnectionCodec codec;
     private final CqlAuthenticator authenticator;
     private final String clientAddress;
+    private CompletionStage<CqlResponse> lastLogin = completed(authSuccess());
     private volatile State state = State.NEW;
 
     /** The protocol version of the client's STARTUP message. */
@@ -126,6 +127,11 @@ final class CqlConnection {
     /** Returns the error frame for a request that is rejected without being decoded. */
     ByteString reject(ByteString header, int code, String message) {
         return codec.encode(nearestSupportedVersion(header), FrameSplitter.streamOf(header), error(code, message));
+    }
+
+    /** Stops the work for a client that has disconnected. */
+    void close() {
+        requests.queue().close();
     }
 
     /** Returns true once the client has completed STARTUP and, if the server requires it, the login. */
@@ -248,7 +254,12 @@ final class CqlConnection {
         if (message instanceof Options && state != State.AUTHENTICATING) {
             return completed(CqlResponse.of(supported()));
         } else if (message instanceof AuthResponse response && state != State.NEW) {
-            return logIn(response);
+            if (!lastLogin.toCompletableFuture().isDone()) {
+                // Otherwise one client that has logged in could fill the queue of password checks.
+                throw CqlError.overloaded("A login is already in progress on this connection");
+            }
+            lastLogin = logIn(response);
+            return lastLogin;
         }
         if (state != State.READY) {
             return completed(error(
@@ -260,27 +271,34 @@ final class CqlConnection {
             events.register(register.eventTypes, frame.protocolVersion, requests::hasAccess);
             return completed(CqlResponse.of(new Ready()));
         } else if (message instanceof Query query) {
-            return executeWithOptionalTrace(frame, query.query, trace -> requests.query(query, trace));
+            return executeWithOptionalTrace(
+                    frame, query.query, (trace, deadline) -> requests.query(query, trace, deadline));
         } else if (message instanceof Prepare prepare) {
-            return executeWithOptionalTrace(frame, prepare.cqlQuery, trace -> requests.prepare(prepare));
+            return executeWithOptionalTrace(
+                    frame, prepare.cqlQuery, (trace, deadline) -> requests.prepare(prepare, deadline));
         } else if (message instanceof Execute execute) {
             return executeWithOptionalTrace(
-                    frame, requests.textOf(execute.queryId), trace -> requests.execute(execute, trace));
+                    frame,
+                    requests.textOf(execute.queryId),
+                    (trace, deadline) -> requests.execute(execute, trace, deadline));
         } else if (message instanceof Batch batch) {
-            return executeWithOptionalTrace(frame, /* text= */ "", trace -> requests.batch(batch, trace));
+            return executeWithOptionalTrace(
+                    frame, /* text= */ "", (trace, deadline) -> requests.batch(batch, trace, deadline));
         }
         return completed(
                 error(ErrorCode.PROTOCOL_ERROR, "Unexpected message " + RequestDecoder.nameOf(message.opcode)));
     }
 
     private CompletionStage<CqlResponse> executeWithOptionalTrace(
-            Frame frame, String text, Function<Optional<RequestTrace>, CompletionStage<CqlResponse>> execution) {
-        return frame.tracing
+            Frame frame,
+            String text,
+            BiFunction<Optional<RequestTrace>, Deadline, CompletionStage<CqlResponse>> execution) {
+        return requests.submit(deadline -> frame.tracing
                 ? tracer.executeTraced(
                         frame.message,
                         text,
-                        trace -> execution.apply(Optional.of(trace)).exceptionally(this::errorResponse))
-                : execution.apply(Optional.empty());
+                        trace -> execution.apply(Optional.of(trace), deadline).exceptionally(this::errorResponse))
+                : execution.apply(Optional.empty(), deadline));
     }
 
     private static Supported supported() {
@@ -324,13 +342,15 @@ final class CqlConnection {
         var token = response.token == null ? ByteBuffer.allocate(0) : response.token;
         var credentials = new byte[token.remaining()];
         token.duplicate().get(credentials);
-        return authenticator.authenticate(credentials, clientAddress).thenApply(login -> {
-            requests.setLogin(login);
-            if (state == State.AUTHENTICATING) {
-                state = State.READY;
-            }
-            return authSuccess();
-        });
+        return authenticator
+                .authenticate(credentials, clientAddress, requests.queue()::isClosed)
+                .thenApply(login -> {
+                    requests.setLogin(login);
+                    if (state == State.AUTHENTICATING) {
+                        state = State.READY;
+                    }
+                    return authSuccess();
+                });
     }
 
     @SuppressWarnings("NullAway") // a null token means that the SASL exchange has no final data

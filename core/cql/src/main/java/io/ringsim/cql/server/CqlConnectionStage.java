@@ -152,6 +152,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
 
         @Override
         public void onUpstreamFinish() {
+            connection.close();
             isInputClosed = true;
             advance();
         }
@@ -370,6 +371,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
 
         @Override
         public void postStop() {
+            connection.close();
             inFlightBytes.add(-heldBytes);
             setPartialFrameBytes(0);
         }

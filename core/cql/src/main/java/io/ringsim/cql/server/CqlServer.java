@@ -16,6 +16,7 @@ import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import com.datastax.oss.protocol.internal.response.Event;
 import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Stages;
@@ -81,6 +82,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final InetSocketAddress address;
     private final CqlClusterInfo clusterInfo;
     private final CqlAccessSettings access;
+    private final CoordinatorSettings settings;
     private final ActorRef<? super BindStatus> statusSubscriber;
     private final ClientConnections clients;
     private final List<Event> heldEvents = new ArrayList<>();
@@ -102,12 +104,14 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             CqlClusterInfo clusterInfo,
             Interceptor interceptor,
             CqlAccessSettings access,
+            CoordinatorSettings settings,
             ActorRef<? super BindStatus> statusSubscriber) {
         super(context);
         this.node = node;
         this.address = address;
         this.clusterInfo = clusterInfo;
         this.access = access;
+        this.settings = settings;
         this.statusSubscriber = statusSubscriber;
         this.clients = new ClientConnections(context, interceptor, access);
         node.tell(new Node.Watch(context.messageAdapter(Node.State.class, NodeStateChanged::new)));
@@ -117,6 +121,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
      * Creates a server that binds as soon as it receives the node's first state.
      *
      * @param access the authentication, authorization, TLS and limit settings
+     * @param settings the node's request timeouts, of which the longest limits each statement
      * @param statusSubscriber is notified when the server starts listening, and if it fails
      */
     public static Behavior<Command> create(
@@ -125,9 +130,10 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             CqlClusterInfo clusterInfo,
             Interceptor interceptor,
             CqlAccessSettings access,
+            CoordinatorSettings settings,
             ActorRef<? super BindStatus> statusSubscriber) {
-        return Behaviors.setup(
-                context -> new CqlServer(context, node, address, clusterInfo, interceptor, access, statusSubscriber));
+        return Behaviors.setup(context ->
+                new CqlServer(context, node, address, clusterInfo, interceptor, access, settings, statusSubscriber));
     }
 
     @Override
@@ -149,7 +155,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         if (processor == null || previousState == null) {
             // This is the node's first state, which the server needs before it can accept clients.
             var serverInfo = access.serverInfo(clients::describe);
-            processor = new QueryProcessor(getContext().getSystem(), node, clusterInfo, serverInfo, state);
+            processor = new QueryProcessor(getContext().getSystem(), node, clusterInfo, serverInfo, settings, state);
             bind(processor, state);
             return this;
         }

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.schema.CqlTable;
@@ -58,10 +59,15 @@ public final class DirectSession {
     private final RequestExecutor requests;
 
     public DirectSession(
-            ActorSystem<?> system, ActorRef<Node.Command> actor, CqlClusterInfo cluster, Node.State state) {
-        this.processor = new QueryProcessor(system, actor, cluster, CqlServerInfo.NONE, state);
+            ActorSystem<?> system,
+            ActorRef<Node.Command> actor,
+            CqlClusterInfo cluster,
+            CoordinatorSettings settings,
+            Node.State state) {
+        this.processor = new QueryProcessor(system, actor, cluster, CqlServerInfo.NONE, settings, state);
         this.requests = new RequestExecutor(
                 processor,
+                processor.newQueue(),
                 new PreparedCache(),
                 new TimestampGenerator(system, "direct " + state.node(), /* followsStoredTimestamps= */ true),
                 Interceptor.NONE,
@@ -98,13 +104,15 @@ public final class DirectSession {
 
     /** Executes a statement. The stage fails with a {@link CqlError} if the statement is invalid or fails. */
     public CompletionStage<Page> execute(String statement, Parameters parameters) {
+        return requests.submit(deadline -> execute(statement, parameters, deadline));
+    }
+
+    private CompletionStage<Page> execute(String statement, Parameters parameters, Deadline deadline) {
         try {
-            return requests.prepareAndExecute(statement, variables -> toQueryOptions(variables, parameters))
+            return requests.prepareAndExecute(statement, variables -> toQueryOptions(variables, parameters), deadline)
                     .thenApply(DirectSession::toPage);
         } catch (SyntaxError malformed) {
             return CompletableFuture.failedFuture(CqlError.syntax(String.valueOf(malformed.getMessage())));
-        } catch (CqlError rejected) {
-            return CompletableFuture.failedFuture(rejected);
         }
     }
 

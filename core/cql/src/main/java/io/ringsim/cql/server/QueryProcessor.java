@@ -2,11 +2,13 @@ package io.ringsim.cql.server;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.CqlTable;
@@ -25,11 +27,14 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Stages;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
@@ -52,12 +57,15 @@ final class QueryProcessor {
      */
     private static final Executor DIRECT_EXECUTOR = Runnable::run;
 
+    private static final DispatcherSelector DISPATCHER = DispatcherSelector.fromConfig("ringsim.statement-dispatcher");
+
     private final ActorSystem<?> system;
     private final ActorRef<Node.Command> node;
     private final StatementPreparer preparer;
     private final CqlClusterInfo clusterInfo;
     private final MemoryBudget statementMemory;
     private final ThrottledLog bugLog;
+    private final RequestQueue.Shared queues;
     private CompletableFuture<Boolean> catchUpRequest = CompletableFuture.completedFuture(true);
 
     QueryProcessor(
@@ -65,6 +73,7 @@ final class QueryProcessor {
             ActorRef<Node.Command> node,
             CqlClusterInfo clusterInfo,
             CqlServerInfo server,
+            CoordinatorSettings settings,
             Node.State state) {
         this.system = system;
         this.node = node;
@@ -72,6 +81,19 @@ final class QueryProcessor {
         this.statementMemory = new MemoryBudget(2 * MemoryBudget.share(system));
         this.clusterInfo = clusterInfo;
         this.preparer = new StatementPreparer(clusterInfo, server, state);
+        // One statement can read and write, so it gets the longest of the timeouts.
+        var timeout = Collections.max(
+                List.of(settings.readRequestTimeout(), settings.rangeRequestTimeout(), settings.writeRequestTimeout()));
+        this.queues = new RequestQueue.Shared(
+                system.dispatchers().lookup(DISPATCHER),
+                Clock.of(system)::nanos,
+                timeout,
+                new Semaphore(RequestQueue.MAX_SLOW_TASKS));
+    }
+
+    /** Returns the queue for a new connection. */
+    RequestQueue newQueue() {
+        return new RequestQueue(queues);
     }
 
     void updateState(Node.State state) {
@@ -103,29 +125,31 @@ final class QueryProcessor {
                 : catchUp().thenApply(state -> preparer.table(id));
     }
 
-    Statement parse(String text) {
-        return preparer.parse(text);
+    Statement parse(String text, Deadline deadline) {
+        return withTemporaryBudget(deadline, budget -> preparer.parse(text, budget));
     }
 
     /** Prepares a statement for a client with the given current keyspace. */
-    Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
-        return preparer.prepare(statement, currentKeyspace);
+    Prepared prepare(Statement statement, Optional<String> currentKeyspace, Deadline deadline) {
+        return withTemporaryBudget(deadline, budget -> preparer.prepare(statement, currentKeyspace, budget));
     }
 
-    /**
-     * Returns true if the text is a data statement whose table names are all keyspace-qualified, so the client's
-     * current keyspace is irrelevant.
-     */
-    boolean isFullyQualified(String text) {
-        return preparer.isFullyQualified(text);
+    private <T> T withTemporaryBudget(Deadline deadline, Function<StatementBudget, T> work) {
+        var budget = new StatementBudget(statementMemory, deadline::check);
+        try {
+            return work.apply(budget);
+        } finally {
+            budget.close();
+        }
     }
 
     /**
      * Runs a statement with a new memory budget. The budget is closed only after the returned stage has completed, so it
      * still covers the response while the dependent stages encode it.
      */
-    CompletionStage<CqlResponse> withBudget(Function<StatementBudget, CompletionStage<CqlResponse>> execution) {
-        var budget = new StatementBudget(statementMemory);
+    CompletionStage<CqlResponse> withBudget(
+            Deadline deadline, Function<StatementBudget, CompletionStage<CqlResponse>> execution) {
+        var budget = new StatementBudget(statementMemory, deadline::check);
         var result = new CompletableFuture<CqlResponse>();
         CompletionStage<CqlResponse> running =
                 CompletableFuture.completedFuture(budget).thenCompose(execution);
@@ -141,16 +165,27 @@ final class QueryProcessor {
     }
 
     /** Executes a step and its successors until one produces the response. */
-    CompletionStage<CqlResponse> run(StatementStep step) {
+    CompletionStage<CqlResponse> run(StatementStep step, Deadline deadline) {
         return step instanceof StatementStep.Ask<?> ask
-                ? ask(ask)
+                ? ask(ask, deadline)
                 : CompletableFuture.completedFuture(((StatementStep.Done) step).response());
     }
 
-    private <O> CompletionStage<CqlResponse> ask(StatementStep.Ask<O> ask) {
+    private <O> CompletionStage<CqlResponse> ask(StatementStep.Ask<O> ask, Deadline deadline) {
+        deadline.check();
+        if (!ask.isRead()) {
+            deadline.onWriteSent();
+        }
         CompletionStage<O> reply = AskPattern.ask(
                 node, (ActorRef<O> replyTo) -> ask.request().apply(replyTo), ASK_TIMEOUT, system.scheduler());
-        return reply.thenComposeAsync(outcome -> run(ask.resume(outcome)), DIRECT_EXECUTOR);
+        return reply.thenComposeAsync(
+                outcome -> {
+                    if (!ask.isRead()) {
+                        deadline.onWriteAnswered();
+                    }
+                    return run(ask.resume(outcome), deadline);
+                },
+                deadline.queue());
     }
 
     CompletionStage<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {

@@ -57,11 +57,13 @@ final class RequestExecutor {
     private final TimestampGenerator timestamps;
     private final Interceptor interceptor;
     private final Authorizer authorizer;
+    private final RequestQueue queue;
     private volatile Optional<String> currentKeyspace = Optional.empty();
     private volatile Optional<Login> login = Optional.empty();
 
     RequestExecutor(
             QueryProcessor processor,
+            RequestQueue queue,
             PreparedCache cache,
             TimestampGenerator timestamps,
             Interceptor interceptor,
@@ -71,6 +73,22 @@ final class RequestExecutor {
         this.timestamps = timestamps;
         this.interceptor = interceptor;
         this.authorizer = authorizer;
+        this.queue = queue;
+    }
+
+    /** Starts the deadline of a request, and runs the request in the connection's queue. */
+    <T> CompletionStage<T> submit(Function<Deadline, CompletionStage<T>> request) {
+        CompletionStage<Deadline> arrival = CompletableFuture.completedFuture(queue.newDeadline());
+        return arrival.thenComposeAsync(
+                deadline -> {
+                    deadline.check();
+                    return request.apply(deadline);
+                },
+                queue);
+    }
+
+    RequestQueue queue() {
+        return queue;
     }
 
     /** Sets the user that the connection has authenticated as. */
@@ -92,36 +110,42 @@ final class RequestExecutor {
             login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
             return CompletableFuture.completedFuture(result);
         } catch (CqlError denied) {
-            return processor.refresh().thenApply(state -> {
-                login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
-                return result;
-            });
+            return processor
+                    .refresh()
+                    .thenApplyAsync(
+                            state -> {
+                                login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
+                                return result;
+                            },
+                            queue);
         }
     }
 
     /** Prepares a statement for immediate execution. */
-    private CompletionStage<Prepared> prepareAndAuthorize(Statement statement, Optional<String> keyspace) {
-        return prepareStatement(statement, keyspace).thenCompose(prepared -> authorize(statement, keyspace, prepared));
+    private CompletionStage<Prepared> prepareAndAuthorize(
+            Statement statement, Optional<String> keyspace, Deadline deadline) {
+        return prepareStatement(statement, keyspace, deadline)
+                .thenCompose(prepared -> authorize(statement, keyspace, prepared));
     }
 
     /**
      * Returns the keyspace that a request names, or the connection's current keyspace if the request names none. A named
      * keyspace is validated by preparing a USE statement for it.
      */
-    private CompletionStage<Optional<String>> resolveKeyspace(@Nullable String requestKeyspace) {
+    private CompletionStage<Optional<String>> resolveKeyspace(@Nullable String requestKeyspace, Deadline deadline) {
         return requestKeyspace == null
                 ? CompletableFuture.completedFuture(currentKeyspace)
-                : prepareStatement(new Statement.Use(requestKeyspace), Optional.empty())
+                : prepareStatement(new Statement.Use(requestKeyspace), Optional.empty(), deadline)
                         .thenApply(any -> Optional.of(requestKeyspace));
     }
 
-    CompletionStage<CqlResponse> query(Query query, Optional<RequestTrace> trace) {
+    CompletionStage<CqlResponse> query(Query query, Optional<RequestTrace> trace, Deadline deadline) {
         trace.ifPresent(requestTrace -> requestTrace.step("Parsing " + CqlSecrets.mask(query.query)));
-        var parsed = processor.parse(query.query);
-        return resolveKeyspace(query.options.keyspace)
-                .thenCompose(keyspace -> prepareAndAuthorize(parsed, keyspace)
+        var parsed = processor.parse(query.query, deadline);
+        return resolveKeyspace(query.options.keyspace, deadline)
+                .thenCompose(keyspace -> prepareAndAuthorize(parsed, keyspace, deadline)
                         .thenCompose(statement ->
-                                bindAndRun(query.query, parsed, keyspace, statement, query.options, trace)))
+                                bindAndRun(query.query, parsed, keyspace, statement, query.options, trace, deadline)))
                 .thenApply(response -> query.options.skipMetadata ? ResultMetadata.omitColumns(response) : response);
     }
 
@@ -129,14 +153,15 @@ final class RequestExecutor {
             List<BoundStatement> statements,
             Optional<BatchKind> batch,
             ExecutionOptions options,
-            StatementStep firstStep) {
+            StatementStep firstStep,
+            Deadline deadline) {
         var request = new Interceptor.CqlRequest(
                 processor.state(),
                 statements,
                 batch,
                 ConsistencyCodes.levelOf(options.level()),
                 ConsistencyCodes.levelOf(options.serial()));
-        return interceptor.intercept(request, () -> processor.run(firstStep));
+        return interceptor.intercept(request, deadline.suspendUntil(() -> processor.run(firstStep, deadline)));
     }
 
     /** Returns the CQL text of a prepared statement, or an empty string if the id is unknown. */
@@ -144,9 +169,10 @@ final class RequestExecutor {
         return cache.get(Bytes.of(queryId)).map(PreparedCache.Entry::text).orElse("");
     }
 
-    private CompletionStage<Prepared> prepareStatement(Statement statement, Optional<String> keyspace) {
+    private CompletionStage<Prepared> prepareStatement(
+            Statement statement, Optional<String> keyspace, Deadline deadline) {
         login.ifPresent(user -> authorizer.checkPrepare(user, statement, keyspace));
-        return retryAfterCatchUp(() -> processor.prepare(statement, keyspace));
+        return retryAfterCatchUp(() -> processor.prepare(statement, keyspace, deadline));
     }
 
     /** If a statement is invalid, lets the node catch up and retries once, because the schema may have just changed. */
@@ -154,7 +180,7 @@ final class RequestExecutor {
         try {
             return CompletableFuture.completedFuture(preparation.get());
         } catch (InvalidRequestException e) {
-            return processor.catchUp().thenApply(state -> preparation.get());
+            return processor.catchUp().thenApplyAsync(state -> preparation.get(), queue);
         }
     }
 
@@ -170,14 +196,16 @@ final class RequestExecutor {
             Optional<String> keyspace,
             Prepared prepared,
             QueryOptions options,
-            Optional<RequestTrace> trace) {
-        return processor.withBudget(budget -> {
+            Optional<RequestTrace> trace,
+            Deadline deadline) {
+        deadline.startExecution(parsed instanceof Statement.Select, options.consistency);
+        return processor.withBudget(deadline, budget -> {
             var values = bindValues(prepared.variables(), options.positionalValues, options.namedValues, budget);
             var bound = new BoundStatement(text, parsed, keyspace, prepared, executionOptions(options, values, budget));
             var batchKind =
                     parsed instanceof Statement.Batch batch ? Optional.of(batch.kind()) : Optional.<BatchKind>empty();
             var firstStep = createFirstStep(() -> prepared.execute(bound.options()), trace);
-            return runThroughInterceptor(List.of(bound), batchKind, bound.options(), firstStep)
+            return runThroughInterceptor(List.of(bound), batchKind, bound.options(), firstStep, deadline)
                     .thenCompose(response -> applySideEffects(
                             parsed, response.withWarnings(guardrailWarnings(parsed, prepared, options))));
         });
@@ -274,7 +302,7 @@ final class RequestExecutor {
                 }
             }
         }
-        return Variables.bind(variables, values);
+        return Variables.bind(variables, values, budget);
     }
 
     @SuppressWarnings("ReferenceEquality") // an unset value is identified by this buffer instance
@@ -287,16 +315,17 @@ final class RequestExecutor {
                 : Value.of(Bytes.read(value.duplicate(), value.remaining()));
     }
 
-    CompletionStage<CqlResponse> prepare(Prepare prepare) {
+    CompletionStage<CqlResponse> prepare(Prepare prepare, Deadline deadline) {
         var text = prepare.cqlQuery;
-        return resolveKeyspace(prepare.keyspace).thenCompose(keyspace -> prepare(text, keyspace));
+        return resolveKeyspace(prepare.keyspace, deadline).thenCompose(keyspace -> prepare(text, keyspace, deadline));
     }
 
-    private CompletionStage<CqlResponse> prepare(String text, Optional<String> keyspace) {
+    private CompletionStage<CqlResponse> prepare(String text, Optional<String> keyspace, Deadline deadline) {
+        var parsed = processor.parse(text, deadline);
         // The same text is a different statement in each keyspace, unless it names the keyspaces of its tables.
-        var key = processor.isFullyQualified(text) ? text : keyspace.orElse("") + text;
+        var key = StatementPreparer.isFullyQualified(parsed) ? text : keyspace.orElse("") + text;
         var id = ResultMetadata.md5(key.getBytes(StandardCharsets.UTF_8));
-        return prepareAndCache(id, text, processor.parse(text), keyspace)
+        return prepareAndCache(id, text, parsed, keyspace, deadline)
                 .thenApply(entry -> CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
                         id.toArray(),
                         entry.resultId().toArray(),
@@ -304,19 +333,25 @@ final class RequestExecutor {
                         ResultMetadata.columns(entry.prepared()))));
     }
 
-    CompletionStage<CqlResponse> execute(Execute execute, Optional<RequestTrace> trace) {
-        return lookUpPrepared(execute.queryId).thenCompose(entry -> execute(entry, execute, trace));
+    CompletionStage<CqlResponse> execute(Execute execute, Optional<RequestTrace> trace, Deadline deadline) {
+        return lookUpPrepared(execute.queryId, deadline).thenCompose(entry -> execute(entry, execute, trace, deadline));
     }
 
     private CompletionStage<CqlResponse> execute(
-            PreparedCache.Entry entry, Execute execute, Optional<RequestTrace> trace) {
+            PreparedCache.Entry entry, Execute execute, Optional<RequestTrace> trace, Deadline deadline) {
         checkValueCount(
                 /* firstWord= */ "there",
                 entry.prepared(),
                 execute.options.positionalValues,
                 execute.options.namedValues);
         return bindAndRun(
-                        entry.text(), entry.parsed(), entry.currentKeyspace(), entry.prepared(), execute.options, trace)
+                        entry.text(),
+                        entry.parsed(),
+                        entry.currentKeyspace(),
+                        entry.prepared(),
+                        execute.options,
+                        trace,
+                        deadline)
                 .thenApply(response -> ResultMetadata.forClient(response, entry, execute));
     }
 
@@ -327,40 +362,41 @@ final class RequestExecutor {
      * @param optionsFactory builds the values and options of the request from the statement's bind variables
      */
     CompletionStage<CqlResponse> prepareAndExecute(
-            String text, Function<List<Variables.Variable>, QueryOptions> optionsFactory) {
+            String text, Function<List<Variables.Variable>, QueryOptions> optionsFactory, Deadline deadline) {
         var id = Bytes.utf8(text);
         return cache.get(id)
-                .map(entry -> checkAccessAndRenew(id, entry))
-                .orElseGet(() -> prepareWithoutKeyspace(id, text))
+                .map(entry -> checkAccessAndRenew(id, entry, deadline))
+                .orElseGet(() -> prepareWithoutKeyspace(id, text, deadline))
                 .thenCompose(entry -> bindAndRun(
                         entry.text(),
                         entry.parsed(),
                         entry.currentKeyspace(),
                         entry.prepared(),
                         optionsFactory.apply(entry.prepared().variables()),
-                        Optional.empty()));
+                        Optional.empty(),
+                        deadline));
     }
 
-    private CompletionStage<PreparedCache.Entry> prepareWithoutKeyspace(Bytes id, String text) {
-        var parsed = processor.parse(text);
+    private CompletionStage<PreparedCache.Entry> prepareWithoutKeyspace(Bytes id, String text, Deadline deadline) {
+        var parsed = processor.parse(text, deadline);
         CqlError.check(
                 !(parsed instanceof Statement.Use),
                 "USE is not supported without a connection; qualify table names with their keyspace");
-        return prepareAndCache(id, text, parsed, Optional.empty());
+        return prepareAndCache(id, text, parsed, Optional.empty(), deadline);
     }
 
     /**
      * Looks up a prepared statement by id, and checks that this connection's user may execute it, since another user may
      * have prepared it. The stage fails with UNPREPARED if the id is unknown or a schema change invalidated the entry.
      */
-    private CompletionStage<PreparedCache.Entry> lookUpPrepared(byte[] queryId) {
+    private CompletionStage<PreparedCache.Entry> lookUpPrepared(byte[] queryId, Deadline deadline) {
         var id = Bytes.of(queryId);
         var entry = cache.get(id);
         if (entry.isEmpty() || processor.schemaVersions().invalidates(entry.get())) {
             return unprepared(id);
         }
         // The second check covers a schema change that arrives during the renewal.
-        return checkAccessAndRenew(id, entry.get())
+        return checkAccessAndRenew(id, entry.get(), deadline)
                 .thenCompose(renewedEntry -> processor.schemaVersions().invalidates(entry.get())
                         ? unprepared(id)
                         : authorize(renewedEntry.parsed(), renewedEntry.currentKeyspace(), renewedEntry));
@@ -376,21 +412,22 @@ final class RequestExecutor {
     }
 
     /** Checks that the user may prepare a cached statement, and prepares it again if the schema has changed. */
-    private CompletionStage<PreparedCache.Entry> checkAccessAndRenew(Bytes id, PreparedCache.Entry entry) {
+    private CompletionStage<PreparedCache.Entry> checkAccessAndRenew(
+            Bytes id, PreparedCache.Entry entry, Deadline deadline) {
         if (entry.schemaVersion() == processor.schemaVersions().current()) {
             login.ifPresent(user -> authorizer.checkPrepare(user, entry.parsed(), entry.currentKeyspace()));
             return CompletableFuture.completedFuture(entry);
         }
-        return prepareAndCache(id, entry.text(), entry.parsed(), entry.currentKeyspace());
+        return prepareAndCache(id, entry.text(), entry.parsed(), entry.currentKeyspace(), deadline);
     }
 
     private CompletionStage<PreparedCache.Entry> prepareAndCache(
-            Bytes id, String text, Statement parsed, Optional<String> keyspace) {
+            Bytes id, String text, Statement parsed, Optional<String> keyspace, Deadline deadline) {
         login.ifPresent(user -> authorizer.checkPrepare(user, parsed, keyspace));
         return retryAfterCatchUp(() -> {
             // The version is read before preparing, so that a concurrent schema change invalidates the entry.
             long version = processor.schemaVersions().current();
-            var statement = processor.prepare(parsed, keyspace);
+            var statement = processor.prepare(parsed, keyspace, deadline);
             int markerCount = statement.variables().size();
             CqlError.check(
                     markerCount <= MAX_MARKERS,
@@ -408,7 +445,11 @@ final class RequestExecutor {
      * @param textOrId the CQL text as a {@code String}, or the id of a prepared statement as a {@code byte[]}
      */
     private CompletionStage<BoundStatement> bindBatchEntry(
-            Object textOrId, List<ByteBuffer> values, @Nullable String batchKeyspace, ExecutionOptions batch) {
+            Object textOrId,
+            List<ByteBuffer> values,
+            @Nullable String batchKeyspace,
+            ExecutionOptions batch,
+            Deadline deadline) {
         Function<Prepared, ExecutionOptions> bindOptions = prepared -> {
             checkValueCount(/* firstWord= */ "There", prepared, values, Collections.emptyMap());
             return batch.withValues(bindValues(prepared.variables(), values, Collections.emptyMap(), batch.budget()));
@@ -416,13 +457,13 @@ final class RequestExecutor {
         if (textOrId instanceof String text) {
             batch.budget()
                     .charge(PLAN_BYTES_PER_VALUE * (1 + StatementBudget.valueCount(text)), "unprepared statements");
-            var parsed = processor.parse(text);
-            return resolveKeyspace(batchKeyspace)
-                    .thenCompose(keyspace -> prepareAndAuthorize(parsed, keyspace)
+            var parsed = processor.parse(text, deadline);
+            return resolveKeyspace(batchKeyspace, deadline)
+                    .thenCompose(keyspace -> prepareAndAuthorize(parsed, keyspace, deadline)
                             .thenApply(prepared ->
                                     new BoundStatement(text, parsed, keyspace, prepared, bindOptions.apply(prepared))));
         }
-        return lookUpPrepared((byte[]) textOrId)
+        return lookUpPrepared((byte[]) textOrId, deadline)
                 .thenApply(entry -> new BoundStatement(
                         entry.text(),
                         entry.parsed(),
@@ -431,11 +472,13 @@ final class RequestExecutor {
                         bindOptions.apply(entry.prepared())));
     }
 
-    CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace) {
-        return processor.withBudget(budget -> batch(batch, trace, budget));
+    CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace, Deadline deadline) {
+        return processor.withBudget(deadline, budget -> batch(batch, trace, deadline, budget));
     }
 
-    private CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace, StatementBudget budget) {
+    private CompletionStage<CqlResponse> batch(
+            Batch batch, Optional<RequestTrace> trace, Deadline deadline, StatementBudget budget) {
+        deadline.startExecution(/* isRead= */ false, batch.consistency);
         var request = new ExecutionOptions(
                 List.of(),
                 batch.consistency,
@@ -450,10 +493,11 @@ final class RequestExecutor {
                 budget);
         CompletionStage<List<BoundStatement>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
+            deadline.check();
             var queryOrId = batch.queriesOrIds.get(i);
             var values = batch.values.get(i);
             entries = entries.thenCombine(
-                    bindBatchEntry(queryOrId, values, batch.keyspace, request), (boundSoFar, next) -> {
+                    bindBatchEntry(queryOrId, values, batch.keyspace, request, deadline), (boundSoFar, next) -> {
                         boundSoFar.add(next);
                         return boundSoFar;
                     });
@@ -463,7 +507,8 @@ final class RequestExecutor {
                 boundStatements,
                 Optional.of(kind),
                 request,
-                createFirstStep(() -> ProtocolBatch.execute(kind, boundStatements, request), trace)));
+                createFirstStep(() -> ProtocolBatch.execute(kind, boundStatements, request), trace),
+                deadline));
     }
 
     private static BatchKind kindOf(Batch batch) {

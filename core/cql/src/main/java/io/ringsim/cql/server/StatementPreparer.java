@@ -4,6 +4,7 @@ import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.ddl.PreparedSchemaStatement;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.ddl.TopologySummary;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
@@ -98,16 +99,16 @@ public final class StatementPreparer {
 
     /** Parses and prepares a statement for a client with the given current keyspace. */
     public Prepared prepare(String text, Optional<String> currentKeyspace) {
-        return prepare(parse(text), currentKeyspace);
+        return prepare(parse(text, new StatementBudget()), currentKeyspace, new StatementBudget());
     }
 
-    public Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
+    public Prepared prepare(Statement statement, Optional<String> currentKeyspace, StatementBudget budget) {
         var snapshot = latest;
         if (statement instanceof Statement.Describe describe) {
             return request -> new StatementStep.Done(new DescribeExecution(describe, latest.catalog(), currentKeyspace)
                     .execute(request, clusterName, systemTables.owners(latest.state())));
         }
-        Optional<Prepared> plan = plan(statement, currentKeyspace, snapshot, /* traces= */ List.of());
+        Optional<Prepared> plan = plan(statement, currentKeyspace, snapshot, /* traces= */ List.of(), budget);
         if (plan.isEmpty()) {
             return new PreparedSchemaStatement(statement, currentKeyspace, this::schema, this::topologySummary);
         }
@@ -115,19 +116,24 @@ public final class StatementPreparer {
         if (prepared.tableId().filter(SystemTables::isTraceTable).isPresent()) {
             return new TraceSelect(
                     prepared,
-                    traces -> plan(statement, currentKeyspace, snapshot, traces).orElseThrow());
+                    (traces, executionBudget) -> plan(statement, currentKeyspace, snapshot, traces, executionBudget)
+                            .orElseThrow());
         }
         return prepared;
     }
 
     /** Plans a statement. Returns empty for a schema or role statement, which has no plan. */
     private Optional<Prepared> plan(
-            Statement statement, Optional<String> currentKeyspace, Snapshot snapshot, List<TracedRequest> traces) {
-        return new StatementPlanner(new Tables(snapshot, traces), currentKeyspace).plan(statement);
+            Statement statement,
+            Optional<String> currentKeyspace,
+            Snapshot snapshot,
+            List<TracedRequest> traces,
+            StatementBudget budget) {
+        return new StatementPlanner(new Tables(snapshot, traces), currentKeyspace, budget).plan(statement);
     }
 
-    boolean isFullyQualified(String text) {
-        var statement = parse(text);
+    /** Returns true for a data statement whose table names all have a keyspace, so that the current one is irrelevant. */
+    static boolean isFullyQualified(Statement statement) {
         if (statement instanceof Statement.Select select) {
             return select.table().keyspace().isPresent();
         } else if (statement instanceof Statement.Write write) {
@@ -140,12 +146,12 @@ public final class StatementPreparer {
                 && truncate.table().keyspace().isPresent();
     }
 
-    Statement parse(String text) {
+    Statement parse(String text, StatementBudget budget) {
         var cachedStatement = parseCache.get(text);
         if (cachedStatement != null) {
             return cachedStatement;
         }
-        var statement = CqlStatementParser.parse(text);
+        var statement = CqlStatementParser.parse(text, budget);
         boolean isCacheable = statement instanceof Statement.Select || statement instanceof Statement.Write;
         if (isCacheable && text.length() <= MAX_CACHED_LENGTH) {
             if (parseCache.size() >= MAX_CACHED_STATEMENTS) {

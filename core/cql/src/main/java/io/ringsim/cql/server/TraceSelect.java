@@ -1,6 +1,7 @@
 package io.ringsim.cql.server;
 
 import io.ringsim.client.TracedRequest;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.ResultColumn;
@@ -10,7 +11,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * A SELECT on a {@code system_traces} table, which first fetches the traces from the node.
@@ -18,7 +19,8 @@ import java.util.function.Function;
  * @param withoutTraces the statement prepared against empty trace tables; it supplies the metadata
  * @param withTraces prepares the statement against the fetched traces
  */
-record TraceSelect(Prepared withoutTraces, Function<List<TracedRequest>, Prepared> withTraces) implements Prepared {
+record TraceSelect(Prepared withoutTraces, BiFunction<List<TracedRequest>, StatementBudget, Prepared> withTraces)
+        implements Prepared {
     @Override
     public List<Variable> variables() {
         return withoutTraces.variables();
@@ -44,6 +46,6 @@ record TraceSelect(Prepared withoutTraces, Function<List<TracedRequest>, Prepare
         return new StatementStep.Ask<>(
                 TracedRequest.Known.class,
                 ClientCommand.GetTraces::new,
-                traces -> withTraces.apply(traces.requests()).execute(request));
+                traces -> withTraces.apply(traces.requests(), request.budget()).execute(request));
     }
 }

@@ -54,6 +54,7 @@ record ContainsFilter(Column column, boolean isContainsKey, Expression element) 
         // The keys and values of a map alternate.
         int firstIndex = isContainsKey ? 0 : partsPerElement - 1;
         for (int i = firstIndex; i < elements.size(); i += partsPerElement) {
+            row.budget().checkDeadline();
             if (matches.test(elements.get(i), expected)) {
                 return true;
             }

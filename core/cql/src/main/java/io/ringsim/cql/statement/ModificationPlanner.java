@@ -24,7 +24,7 @@ import io.ringsim.cql.type.JsonValues;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -227,18 +227,24 @@ final class ModificationPlanner {
      * Rejects an UPDATE that sets the same field twice, or that sets a whole column and also assigns to it elsewhere.
      */
     private static void checkNoConflictingAssignments(List<Statement.Assignment> assignments) {
+        var countByColumn = new TreeMap<String, Integer>();
+        var countByField = new LinkedHashMap<List<String>, Integer>();
         for (var assignment : assignments) {
-            var sameColumn = assignments.stream()
-                    .filter(other -> other.column().equals(assignment.column()))
-                    .map(Statement.Assignment::part)
-                    .toList();
+            countByColumn.merge(assignment.column(), 1, Integer::sum);
+            countByField.merge(fieldKey(assignment), 1, Integer::sum);
+        }
+        for (var assignment : assignments) {
             var part = assignment.part();
-            boolean setsFieldTwice = part.field().isPresent() && Collections.frequency(sameColumn, part) > 1;
+            boolean setsFieldTwice = part.field().isPresent() && countByField.getOrDefault(fieldKey(assignment), 0) > 1;
             boolean setsWholeColumn = part.isAll() && assignment.change() == Statement.Change.SET;
-            if (setsFieldTwice || (setsWholeColumn && sameColumn.size() > 1)) {
+            if (setsFieldTwice || (setsWholeColumn && countByColumn.getOrDefault(assignment.column(), 0) > 1)) {
                 throw CqlError.syntax("Multiple incompatible setting of column " + assignment.column());
             }
         }
+    }
+
+    private static List<String> fieldKey(Statement.Assignment assignment) {
+        return List.of(assignment.column(), assignment.part().field().orElse(""));
     }
 
     private static boolean isStaticOnly(List<Operation> changes) {

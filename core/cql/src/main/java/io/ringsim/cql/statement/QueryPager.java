@@ -25,6 +25,8 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Fetches one page of a SELECT. Reads the selected partitions one by one, or scans a token range, until the page is
@@ -163,10 +165,11 @@ final class QueryPager {
     private List<Partition> remainingPartitions(List<Partition> allPartitions) {
         var from = cursor.map(Cursor::key);
         if (plan.restrictions().hasKeys()) {
+            var byKey = new TreeMap<Bytes, Partition>();
+            allPartitions.forEach(partition -> byKey.put(partition.key().bytes(), partition));
             return plan.restrictions().keys(scope).stream()
                     .dropWhile(key -> from.isPresent() && !from.get().equals(key))
-                    .flatMap(key -> allPartitions.stream()
-                            .filter(partition -> partition.key().bytes().equals(key)))
+                    .flatMap(key -> Stream.ofNullable(byKey.get(key)))
                     .toList();
         }
         if (from.isEmpty()) {

@@ -91,7 +91,7 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
     /** Returns the distinct allowed values, in the column's clustering order. */
     NavigableSet<Bytes> values(EvaluationScope scope) {
         var order = column.order();
-        var sorted = new TreeSet<Bytes>(column.isDescending() ? order.descending() : order);
+        var sorted = new TreeSet<Bytes>(scope.budget().checking(column.isDescending() ? order.descending() : order));
         // A null in an IN list matches nothing, but is an error for a primary key column.
         boolean skipsNulls = isIn() && !column.isPrimaryKey();
         for (var value : allowed.orElseThrow().values().of(scope)) {

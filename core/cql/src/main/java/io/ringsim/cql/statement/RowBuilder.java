@@ -18,6 +18,7 @@ import io.ringsim.data.Liveness;
 import io.ringsim.data.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Collects the cells that a write produces for one row. */
@@ -151,8 +152,9 @@ final class RowBuilder {
         }
         var elements = Elements.deserializeListOrSet(value.bytes());
         if (column.type() instanceof ListType) {
+            var removed = new TreeSet<>(elements);
             for (var cell : liveElements(column)) {
-                if (elements.contains(cell.value())) {
+                if (removed.contains(cell.value())) {
                     deleteElement(column, cell.element());
                 }
             }

@@ -58,6 +58,7 @@ final class RowScope implements EvaluationScope {
 
     @Override
     public Value column(Column column) {
+        budget().checkDeadline();
         return switch (column.kind()) {
             case PARTITION_KEY -> Value.of(key.get(column.position()));
             case CLUSTERING ->

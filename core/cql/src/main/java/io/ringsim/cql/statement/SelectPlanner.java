@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 final class SelectPlanner {
     private final Statement.Select select;
     private final CqlTable table;
-    private final Variables variables = new Variables();
+    private final Variables variables;
     private final TermCompiler valueTerms;
     private final WhereRules rules;
     private final WhereClause where;
@@ -39,8 +39,10 @@ final class SelectPlanner {
     private final List<Statement.Ordering> orderBy;
     private final Optional<VectorSearch> vectorSearch;
 
-    private SelectPlanner(Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual) {
+    private SelectPlanner(
+            Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual, Variables variables) {
         this.select = select;
+        this.variables = variables;
         this.table = table;
         this.valueTerms = new TermCompiler(types, variables, new ColumnValueContext(table));
         this.rules = WhereRules.ofSelect(table, select.allowsFiltering() || isVirtual);
@@ -61,12 +63,12 @@ final class SelectPlanner {
         return List.copyOf(byColumn.values());
     }
 
-    static SelectPlan plan(Statement.Select select, CqlTable table, Catalog catalog) {
+    static SelectPlan plan(Statement.Select select, CqlTable table, Catalog catalog, Variables variables) {
         var types = catalog.types(table.id().keyspace());
         var virtual = catalog.virtualRows(table);
-        var planner = new SelectPlanner(select, table, types, virtual.isPresent());
+        var planner = new SelectPlanner(select, table, types, virtual.isPresent(), variables);
         var context = new SelectionContext(table);
-        var terms = new TermCompiler(types, planner.variables, context);
+        var terms = new TermCompiler(types, variables, context);
 
         var selection = SelectClause.of(table, select.selectors(), terms, context);
         return planner.plan(

@@ -179,7 +179,10 @@ final class SelectionContext implements TermCompiler.Context {
             var parts = Elements.deserializeCollection(scope.column(column).bytes(), partsPerElement);
             var cellTimes = scope.cellTimes(column);
             int index = Elements.indexOf(
-                    parts, partsPerElement, key.type(), key.compute(scope).bytes());
+                    parts,
+                    partsPerElement,
+                    scope.budget().checking(key.type()),
+                    key.compute(scope).bytes());
             if (index < 0 || cellTimes.isEmpty()) {
                 return Value.NULL;
             }
@@ -243,7 +246,7 @@ final class SelectionContext implements TermCompiler.Context {
         return Expression.of(valueType(target.type()), scope -> {
             var keyBytes = key.compute(scope).bytes();
             var parts = Elements.deserializeCollection(target.compute(scope).bytes(), partsPerElement);
-            int index = Elements.indexOf(parts, partsPerElement, key.type(), keyBytes);
+            int index = Elements.indexOf(parts, partsPerElement, scope.budget().checking(key.type()), keyBytes);
             if (index < 0) {
                 return Value.NULL;
             }
@@ -292,6 +295,7 @@ final class SelectionContext implements TermCompiler.Context {
             var highest = to.flatMap(end -> end.compute(scope).toOptional());
             var selected = new ArrayList<Bytes>();
             for (int i = 0; i < parts.size(); i += partsPerElement) {
+                scope.budget().checkDeadline();
                 var key = parts.get(i);
                 boolean isBeforeSlice = lowest.isPresent() && type.compare(key, lowest.get()) < 0;
                 boolean isAfterSlice = highest.isPresent() && type.compare(key, highest.get()) > 0;

@@ -5,6 +5,7 @@ import static io.ringsim.cql.response.CqlError.check;
 import com.datastax.oss.protocol.internal.response.result.SetKeyspace;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.QualifiedName;
@@ -28,13 +29,15 @@ public final class StatementPlanner {
 
     private final Catalog catalog;
     private final Optional<String> currentKeyspace;
+    private final StatementBudget budget;
 
     /**
      * Creates a planner for one client.
      *
      * @param currentKeyspace the connection's current keyspace, if the client has set one
      */
-    public StatementPlanner(Catalog catalog, Optional<String> currentKeyspace) {
+    public StatementPlanner(Catalog catalog, Optional<String> currentKeyspace, StatementBudget budget) {
+        this.budget = budget;
         this.catalog = catalog;
         this.currentKeyspace = currentKeyspace;
     }
@@ -43,7 +46,7 @@ public final class StatementPlanner {
     public Optional<Prepared> plan(Statement statement) {
         if (statement instanceof Statement.Select select) {
             var table = catalog.table(select.table(), currentKeyspace);
-            return Optional.of(SelectPlanner.plan(select, table, catalog));
+            return Optional.of(SelectPlanner.plan(select, table, catalog, new Variables(budget)));
         } else if (statement instanceof Statement.Write write) {
             return Optional.of(planWrite(write));
         } else if (statement instanceof Statement.Batch batch) {
@@ -75,7 +78,7 @@ public final class StatementPlanner {
     }
 
     private PreparedWrite planWrite(Statement.Write write) {
-        var variables = new Variables();
+        var variables = new Variables(budget);
         var table = writableTable(write.table());
         var planner = new ModificationPlanner(table, catalog.types(table.id().keyspace()), variables);
         var modification = planner.plan(write);
@@ -84,7 +87,7 @@ public final class StatementPlanner {
 
     private PreparedBatch planBatch(Statement.Batch batch) {
         check(batch.using().ttl().isEmpty(), "Global TTL on the BATCH statement is not supported.");
-        var variables = new Variables();
+        var variables = new Variables(budget);
         var timestamp = batch.using()
                 .timestamp()
                 .map(term -> new TermCompiler(catalog.types("system"), variables, new PlainValueContext())

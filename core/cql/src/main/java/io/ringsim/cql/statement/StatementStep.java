@@ -1,7 +1,9 @@
 package io.ringsim.cql.statement;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestTrace;
+import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
@@ -32,6 +34,11 @@ public sealed interface StatementStep {
                     replyType,
                     replyTo -> wrapForTracing(request.apply(replyTo), trace),
                     outcome -> then.apply(outcome).withTracing(trace));
+        }
+
+        /** Returns true if the request changes nothing, so that the statement may be abandoned after it. */
+        public boolean isRead() {
+            return replyType == ReadOutcome.class || replyType == TracedRequest.Known.class;
         }
 
         private static Node.Command wrapForTracing(Node.Command command, RequestTrace trace) {

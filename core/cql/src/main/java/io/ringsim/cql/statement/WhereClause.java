@@ -256,7 +256,7 @@ final class WhereClause {
             checkPresent(value.compute(scope), "map value", column);
         });
         filters.add(row -> {
-            var stored = map.get(row.column(column).bytes(), key.compute(row).bytes());
+            var stored = map.get(row.column(column).bytes(), key.compute(row).bytes(), row.budget());
             return stored.isPresent()
                     && map.value().compare(stored.get(), value.compute(row).bytes()) == 0;
         });

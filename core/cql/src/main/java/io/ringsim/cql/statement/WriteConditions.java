@@ -89,7 +89,7 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
             return Expression.of(
                     map.value(),
                     scope -> Value.of(map.get(
-                            scope.column(column).bytes(), key.compute(scope).bytes())));
+                            scope.column(column).bytes(), key.compute(scope).bytes(), scope.budget())));
         } else if (part.key().isPresent() && column.type() instanceof ListType list) {
             return listElement(column, list, part.key().get(), terms);
         }

@@ -2,6 +2,7 @@ package io.ringsim.cql.syntax;
 
 import io.ringsim.cql.grammar.CqlLexer;
 import io.ringsim.cql.grammar.CqlParser;
+import io.ringsim.cql.response.StatementBudget;
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
@@ -23,6 +24,14 @@ public final class CqlStatementParser {
     /** The maximum number of tokens in a statement. A token and its part of the parse tree use about 300 bytes of heap. */
     private static final int MAX_TOKENS = 200_000;
 
+    /** The limit for schema statements, whose checks compare each column with all others and have no deadline. */
+    private static final int MAX_SCHEMA_TOKENS = 40_000;
+
+    private static final int TOKEN_BYTES = 300;
+
+    /** The number of tokens that are not charged, so that a node whose memory is full still parses short statements. */
+    private static final int FREE_TOKENS = 1_000;
+
     private CqlStatementParser() {}
 
     /**
@@ -31,6 +40,11 @@ public final class CqlStatementParser {
      * @throws SyntaxError if the text is not a valid statement
      */
     public static Statement parse(String text) {
+        return parse(text, new StatementBudget());
+    }
+
+    /** Like {@link #parse(String)}, within the budget and the deadline of a request. */
+    public static Statement parse(String text, StatementBudget budget) {
         var lexer = new CqlLexer(CharStreams.fromString(text));
         lexer.removeErrorListeners();
         var tokens = new CommonTokenStream(lexer) {
@@ -40,7 +54,14 @@ public final class CqlStatementParser {
                     throw new SyntaxError("The statement has more than " + MAX_TOKENS
                             + " tokens; use bind markers, or split the statement");
                 }
+                budget.charge(size() < FREE_TOKENS ? 0 : TOKEN_BYTES, "its tokens");
                 return super.fetch(count);
+            }
+
+            @Override
+            public void consume() {
+                budget.checkDeadline(); // the parser's lookahead can visit each token many times
+                super.consume();
             }
         };
         var parser = new CqlParser(tokens);
@@ -52,7 +73,12 @@ public final class CqlStatementParser {
             throw new SyntaxError(TOO_DEEP, e);
         }
         checkDepth(root, /* depth= */ 0);
-        return new StatementReader().read(root.statement());
+        var statement = root.statement();
+        boolean isDataStatement = statement.select() != null || statement.write() != null || statement.batch() != null;
+        if (!isDataStatement && tokens.size() > MAX_SCHEMA_TOKENS) {
+            throw new SyntaxError("The schema statement has more than " + MAX_SCHEMA_TOKENS + " tokens; split it");
+        }
+        return new StatementReader().read(statement);
     }
 
     private static void checkDepth(ParseTree tree, int depth) {

@@ -1,5 +1,6 @@
 package io.ringsim.cql.system;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -97,13 +98,13 @@ final class VirtualTableBuilder {
             ((Map<?, ?>) value)
                     .forEach((key, entryValue) ->
                             parts.addAll(List.of(serialize(map.key(), key), serialize(map.value(), entryValue))));
-            return map.serialize(parts);
+            return map.serialize(parts, StatementBudget.unlimited());
         }
         var element = type instanceof SetType set ? set.element() : ((ListType) type).element();
         var parts = ((Collection<?>) value)
                 .stream().map(member -> serialize(element, member)).toList();
         return type instanceof SetType set
-                ? set.serialize(parts)
+                ? set.serialize(parts, StatementBudget.unlimited())
                 : Elements.serializeCollection(parts, /* partsPerElement= */ 1);
     }
 

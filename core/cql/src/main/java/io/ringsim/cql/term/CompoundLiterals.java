@@ -3,6 +3,7 @@ package io.ringsim.cql.term;
 import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.Elements;
@@ -16,7 +17,7 @@ import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Type-checks and compiles the literals that contain other terms: collections, vectors, tuples and user-defined types. */
 final class CompoundLiterals {
@@ -38,7 +39,12 @@ final class CompoundLiterals {
         var type = receiver.type();
         checkNoMarker(term, receiver);
         if (term instanceof Term.ListLiteral list && type instanceof ListType listType) {
-            return compileElements(receiver, "list", list.elements(), listType.element(), Elements::serializeListOrSet);
+            return compileElements(
+                    receiver,
+                    "list",
+                    list.elements(),
+                    listType.element(),
+                    (values, budget) -> Elements.serializeListOrSet(values));
         } else if (term instanceof Term.ListLiteral list && type instanceof VectorType vector) {
             return compileVector(receiver, list.elements(), vector);
         } else if (term instanceof Term.SetLiteral set && type instanceof SetType setType) {
@@ -142,7 +148,7 @@ final class CompoundLiterals {
             String literalKind,
             List<Term> elements,
             CqlType type,
-            Function<List<Bytes>, Bytes> compose) {
+            BiFunction<List<Bytes>, StatementBudget, Bytes> compose) {
         for (var element : elements) {
             check(
                     terms.isAssignable(element, type),
@@ -152,7 +158,8 @@ final class CompoundLiterals {
         var parts = elements.stream()
                 .map(element -> terms.compile(element, new Receiver("value(" + receiver.name() + ")", type)))
                 .toList();
-        return Expression.of(receiver.type(), scope -> Value.of(compose.apply(computeElements(parts, scope))));
+        return Expression.of(
+                receiver.type(), scope -> Value.of(compose.apply(computeElements(parts, scope), scope.budget())));
     }
 
     private static List<Bytes> computeElements(List<Expression> parts, EvaluationScope scope) {
@@ -179,7 +186,8 @@ final class CompoundLiterals {
                     !(element instanceof Term.Literal literal) || literal.kind() != Term.Kind.NULL,
                     "null is not supported inside vectors");
         }
-        return compileElements(receiver, "vector", elements, type.element(), type::serialize);
+        return compileElements(
+                receiver, "vector", elements, type.element(), (values, budget) -> type.serialize(values));
     }
 
     private Expression compileMap(Receiver receiver, List<Term.Entry> entries, MapType type) {
@@ -195,7 +203,7 @@ final class CompoundLiterals {
             parts.add(terms.compile(entry.key(), new Receiver("key(" + receiver.name() + ")", type.key())));
             parts.add(terms.compile(entry.value(), new Receiver("value(" + receiver.name() + ")", type.value())));
         }
-        return Expression.of(type, scope -> Value.of(type.serialize(computeElements(parts, scope))));
+        return Expression.of(type, scope -> Value.of(type.serialize(computeElements(parts, scope), scope.budget())));
     }
 
     private Expression compileUserType(Receiver receiver, List<Term.Entry> entries, UserType type) {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * The built-in functions whose signature depends on the type of their first argument: collection functions, vector
@@ -145,16 +145,19 @@ final class GenericFunctions {
             return applyIfPresent(
                     collection,
                     element,
-                    value -> Elements.deserializeListOrSet(value).stream()
-                            .max(order)
+                    (value, budget) -> Elements.deserializeListOrSet(value).stream()
+                            .max(budget.checking(order))
                             .map(Value::of)
                             .orElse(Value.NULL));
         }
         require(element instanceof SimpleType simple && Numbers.isNumeric(simple), "numeric set/list");
         var number = (SimpleType) element;
-        return applyIfPresent(collection, number, value -> {
+        return applyIfPresent(collection, number, (value, budget) -> {
             var sum = new RunningSum(number);
-            Elements.deserializeListOrSet(value).forEach(sum::add);
+            for (var summand : Elements.deserializeListOrSet(value)) {
+                budget.checkDeadline();
+                sum.add(summand);
+            }
             return Value.of(name.equals("collection_sum") ? sum.total() : sum.average());
         });
     }
@@ -166,7 +169,7 @@ final class GenericFunctions {
         CqlType resultType = isMapKeys
                 ? new SetType(map.key(), /* isFrozen= */ false)
                 : new ListType(map.value(), /* isFrozen= */ false);
-        return applyIfPresent(collection, resultType, value -> {
+        return applyIfPresent(collection, resultType, (value, budget) -> {
             var parts = Elements.deserializeMap(value);
             var selected = new ArrayList<Bytes>();
             for (int i = isMapKeys ? 0 : 1; i < parts.size(); i += 2) {
@@ -183,7 +186,7 @@ final class GenericFunctions {
         return applyIfPresent(
                 collection,
                 SimpleType.INT,
-                value -> Value.of(ValueText.ofInt(
+                (value, budget) -> Value.of(ValueText.ofInt(
                         Elements.deserializeCollection(value, partsPerElement).size() / partsPerElement)));
     }
 
@@ -195,10 +198,11 @@ final class GenericFunctions {
         return argumentType instanceof SetType set ? set.element() : SimpleType.BLOB;
     }
 
-    private static Expression applyIfPresent(Expression argument, CqlType result, Function<Bytes, Value> body) {
+    private static Expression applyIfPresent(
+            Expression argument, CqlType result, BiFunction<Bytes, StatementBudget, Value> body) {
         return Expression.of(result, scope -> {
             var value = argument.computeArgument(scope);
-            return value.isPresent() ? body.apply(value.bytes()) : Value.NULL;
+            return value.isPresent() ? body.apply(value.bytes(), scope.budget()) : Value.NULL;
         });
     }
 

@@ -119,8 +119,9 @@ final class Numbers {
             case '+' -> serialize(type, left.add(right, precision));
             case '-' -> serialize(type, left.subtract(right, precision));
             case '*' -> serialize(type, left.multiply(right, precision));
-            case '%' -> serialize(type, left.remainder(right));
-            default -> serialize(type, isDecimal ? quotient(left, right) : left.divideToIntegralValue(right));
+            case '%' ->
+                serialize(type, left.subtract(integralQuotient(left, right).multiply(right)));
+            default -> serialize(type, isDecimal ? quotient(left, right) : integralQuotient(left, right));
         };
     }
 
@@ -130,8 +131,25 @@ final class Numbers {
         int scale = Math.max(
                 Math.max(MIN_QUOTIENT_DIGITS, MIN_QUOTIENT_DIGITS - firstDigitPosition),
                 Math.max(left.scale(), right.scale()));
-        return left.divide(right, Math.min(scale, MAX_QUOTIENT_SCALE), RoundingMode.HALF_UP)
-                .stripTrailingZeros();
+        var quotient = left.divide(right, Math.min(scale, MAX_QUOTIENT_SCALE), RoundingMode.HALF_UP);
+        return quotient.signum() == 0 ? BigDecimal.ZERO : quotient.setScale(minScale(quotient));
+    }
+
+    /** Returns the same as {@link BigDecimal#divideToIntegralValue}. */
+    private static BigDecimal integralQuotient(BigDecimal left, BigDecimal right) {
+        var quotient = left.divide(right, /* scale= */ 0, RoundingMode.DOWN);
+        int scale = left.scale() - right.scale();
+        return quotient.setScale(quotient.signum() == 0 ? scale : Math.max(scale, minScale(quotient)));
+    }
+
+    /** Returns the scale of a non-zero number without its trailing zeros. The JDK needs one division for each zero. */
+    private static int minScale(BigDecimal number) {
+        var digits = number.unscaledValue().toString();
+        int end = digits.length();
+        while (digits.charAt(end - 1) == '0') {
+            end--;
+        }
+        return number.scale() - (digits.length() - end);
     }
 
     private static double calculateFloating(char operator, double left, double right) {
@@ -147,10 +165,10 @@ final class Numbers {
     /** Deserializes a numeric value. */
     static BigDecimal deserialize(SimpleType type, Bytes value) {
         return switch (type) {
-            case DECIMAL -> checkExponent(ValueText.decimalOf(value));
+            case DECIMAL -> checkExponent(ValueText.decimalOf(checkSize(value)));
             case FLOAT -> new BigDecimal(Float.toString(Float.intBitsToFloat(ValueText.intOf(value))));
             case DOUBLE -> BigDecimal.valueOf(Double.longBitsToDouble(value.longAt(0)));
-            default -> new BigDecimal(new BigInteger(value.toArray()));
+            default -> new BigDecimal(new BigInteger(checkSize(value).toArray()));
         };
     }
 
@@ -179,6 +197,15 @@ final class Numbers {
 
     private static String notFiniteMessage(double number) {
         return (Double.isNaN(number) ? "A NaN" : "An infinite number") + " cannot be converted into a decimal";
+    }
+
+    /** Rejects a large operand or result. The deadline is checked between operations, so each must be short. */
+    private static Bytes checkSize(Bytes number) {
+        if (number.size() > ValueText.MAX_NUMBER_BYTES) {
+            throw CqlError.unsupported(
+                    "Arithmetic with a number of more than " + ValueText.MAX_NUMBER_BYTES + " bytes");
+        }
+        return number;
     }
 
     private static BigDecimal checkExponent(BigDecimal number) {
@@ -220,8 +247,8 @@ final class Numbers {
     /** Serializes a number as the given type. An integer that is too large for the type loses its high-order bits. */
     static Bytes serialize(SimpleType type, BigDecimal number) {
         return switch (type) {
-            case DECIMAL -> ValueText.ofDecimal(number);
-            case VARINT -> Bytes.wrap(number.toBigInteger().toByteArray());
+            case DECIMAL -> checkSize(ValueText.ofDecimal(number));
+            case VARINT -> checkSize(Bytes.wrap(number.toBigInteger().toByteArray()));
             case FLOAT, DOUBLE -> serialize(type, number.doubleValue());
             case TINYINT -> Bytes.of(number.toBigInteger().byteValue());
             case SMALLINT ->

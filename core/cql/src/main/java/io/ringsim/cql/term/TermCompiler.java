@@ -3,6 +3,7 @@ package io.ringsim.cql.term;
 import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import com.datastax.oss.protocol.internal.response.error.FunctionFailure;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.CqlTypeResolver;
@@ -125,7 +126,7 @@ public final class TermCompiler {
     private static SimpleType defaultType(Term.Literal literal) {
         return switch (literal.kind()) {
             case INTEGER -> {
-                int bits = new BigInteger(literal.text()).bitLength();
+                int bits = new BigInteger(ValueText.checkLength(literal.text())).bitLength();
                 if (bits < Integer.SIZE) {
                     yield SimpleType.INT;
                 }
@@ -230,6 +231,7 @@ public final class TermCompiler {
     }
 
     Assignability match(Term term, CqlType type) {
+        variables.checkDeadline();
         var key = new MatchKey(term, type);
         var cached = matches.get(key);
         if (cached == null) {
@@ -322,6 +324,9 @@ public final class TermCompiler {
                     .orElseGet(() -> compileFunction(term, expected).type());
             return Assignability.of(result, type);
         } catch (CqlError e) {
+            if (e.response().code == ErrorCode.OVERLOADED) {
+                throw e; // not an error of the call
+            }
             return Assignability.WEAK;
         }
     }

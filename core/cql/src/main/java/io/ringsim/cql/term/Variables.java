@@ -7,6 +7,7 @@ import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.InvalidValueException;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +21,18 @@ public final class Variables {
     public record Variable(String name, CqlType type) {}
 
     private final SortedMap<Integer, Variable> byPosition = new TreeMap<>();
-    private final StatementBudget planBudget = new StatementBudget();
+    private final StatementBudget planBudget;
+
+    /** The keys of {@link #byPosition}, as of the last search. */
+    private volatile List<Integer> positions = List.of();
+
+    public Variables(StatementBudget planBudget) {
+        this.planBudget = planBudget;
+    }
+
+    void checkDeadline() {
+        planBudget.checkDeadline();
+    }
 
     /**
      * Charges the memory of a compiled term to the budget of the statement's plan. The budget is kept here because all
@@ -57,6 +69,7 @@ public final class Variables {
 
         @Override
         public Value compute(EvaluationScope scope) {
+            scope.budget().checkDeadline();
             if (index < 0) {
                 index = indexOf(position);
             }
@@ -65,7 +78,10 @@ public final class Variables {
     }
 
     private int indexOf(int position) {
-        return byPosition.headMap(position).size();
+        if (positions.size() != byPosition.size()) {
+            positions = List.copyOf(byPosition.keySet());
+        }
+        return Collections.binarySearch(positions, position);
     }
 
     /** Returns the index of a marker's bind variable. Call this only after all markers are declared. */
@@ -78,22 +94,23 @@ public final class Variables {
     }
 
     /** Validates the values that a client sent for the variables, and sorts any sets and maps in them. */
-    public static List<Value> bind(List<Variable> variables, List<Value> values) {
+    public static List<Value> bind(List<Variable> variables, List<Value> values, StatementBudget budget) {
         CqlError.check(values.size() == variables.size(), "Invalid amount of bind variables");
         var boundValues = new ArrayList<Value>(values.size());
         for (var value : values) {
             boundValues.add(
                     value.isPresent()
-                            ? validateAndSort(variables.get(boundValues.size()).type(), value.bytes())
+                            ? validateAndSort(variables.get(boundValues.size()).type(), value.bytes(), budget)
                             : value);
         }
         return boundValues;
     }
 
-    private static Value validateAndSort(CqlType type, Bytes value) {
+    private static Value validateAndSort(CqlType type, Bytes value, StatementBudget budget) {
+        budget.checkDeadline();
         try {
             type.validate(value);
-            return Value.of(type.sortCollections(value));
+            return Value.of(type.sortCollections(value, budget));
         } catch (InvalidValueException e) {
             throw CqlError.invalid(String.valueOf(e.getMessage()), e);
         }

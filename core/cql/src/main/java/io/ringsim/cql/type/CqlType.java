@@ -33,7 +33,7 @@ public sealed interface CqlType extends Comparator<Bytes>
      * Returns the value with all sets and maps in it sorted. Clients may send them in any order, but equal values must
      * have identical bytes.
      */
-    default Bytes sortCollections(Bytes value) {
+    default Bytes sortCollections(Bytes value, StatementBudget budget) {
         return value;
     }
 

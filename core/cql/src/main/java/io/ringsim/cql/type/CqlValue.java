@@ -1,5 +1,6 @@
 package io.ringsim.cql.type;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -137,7 +138,8 @@ public sealed interface CqlValue {
             } else if (target instanceof VectorType vector && vector.dimension() == elements.size()) {
                 return Optional.of(vector.serialize(serializeAll(elements, target)));
             } else if (target instanceof ListType || target instanceof SetType) {
-                return Optional.of(target.sortCollections(Elements.serializeListOrSet(serializeAll(elements, target))));
+                return Optional.of(target.sortCollections(
+                        Elements.serializeListOrSet(serializeAll(elements, target)), StatementBudget.unlimited()));
             }
             throw mismatch(target, "a collection of " + elements.size() + " elements");
         }
@@ -157,7 +159,7 @@ public sealed interface CqlValue {
         @Override
         public Optional<Bytes> serialize(CqlType target) {
             if (target instanceof MapType map) {
-                return Optional.of(map.serialize(serializeAll(entries, target)));
+                return Optional.of(map.serialize(serializeAll(entries, target), StatementBudget.unlimited()));
             } else if (target instanceof UserType user) {
                 var fields = new ArrayList<>(Collections.nCopies(user.fields().size(), Optional.<Bytes>empty()));
                 for (int i = 0; i < entries.size(); i += 2) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * three components have the same sign.
  */
 public record DurationValue(int months, int days, long nanos) {
-    private static final Pattern PART = Pattern.compile("(\\d+)(y|mo|w|d|h|ms|us|\u00B5s|ns|m|s)");
+    private static final Pattern PART = Pattern.compile("\\G(\\d++)(y|mo|w|d|h|ms|us|\u00B5s|ns|m|s)");
     /** The unit symbols from largest to smallest, which is the order that a literal must follow. */
     private static final List<String> UNITS = List.of("y", "mo", "w", "d", "h", "m", "s", "ms", "us", "ns");
 
@@ -67,7 +67,7 @@ public record DurationValue(int months, int days, long nanos) {
         var sum = new DurationValue(0, 0, 0);
         int end = 0;
         int previousUnit = -1;
-        while (parts.find() && parts.start() == end) {
+        while (parts.find()) {
             int unit = UNITS.indexOf(parts.group(2).replace('\u00B5', 'u'));
             if (unit == previousUnit) {
                 throw new InvalidValueException(

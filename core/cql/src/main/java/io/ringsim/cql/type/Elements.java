@@ -7,6 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -121,12 +122,12 @@ public final class Elements {
     }
 
     /**
-     * Returns the index in {@code parts} of a map key or set element, or -1 if it is absent. Uses the type's
+     * Returns the index in {@code parts} of a map key or set element, or -1 if it is absent. Takes the type's
      * comparator, because equal values can have different bytes, such as 1.0 and 1.00.
      */
-    public static int indexOf(List<Bytes> parts, int partsPerElement, CqlType type, Bytes key) {
+    public static int indexOf(List<Bytes> parts, int partsPerElement, Comparator<Bytes> order, Bytes key) {
         for (int i = 0; i < parts.size(); i += partsPerElement) {
-            if (type.compare(parts.get(i), key) == 0) {
+            if (order.compare(parts.get(i), key) == 0) {
                 return i;
             }
         }

@@ -87,7 +87,10 @@ final class JsonReader {
                 }
                 yield list;
             }
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
+                ValueText.checkLength(parser.getText());
+                yield parser.getNumberValue();
+            }
             case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
             case VALUE_NULL -> Null.INSTANCE;
             default -> parser.getText();

@@ -124,7 +124,7 @@ public final class JsonValues {
             return Elements.serializeListOrSet(convertElements(list.element(), requireList(parsed, "a list"), "list"));
         } else if (type instanceof SetType set) {
             return set.serialize(
-                    convertElements(set.element(), requireList(parsed, "a list (representing a set)"), "set"));
+                    convertElements(set.element(), requireList(parsed, "a list (representing a set)"), "set"), budget);
         } else if (type instanceof VectorType vector) {
             var elements = requireList(parsed, "a list");
             check(
@@ -232,7 +232,7 @@ public final class JsonValues {
             parts.add(convert(type.key(), entry.getKey()));
             parts.add(convert(type.value(), entry.getValue()));
         }
-        return type.serialize(parts);
+        return type.serialize(parts, budget);
     }
 
     private Bytes convertTuple(TupleType type, List<?> jsonFields) {

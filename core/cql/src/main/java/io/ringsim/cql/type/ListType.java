@@ -1,5 +1,6 @@
 package io.ringsim.cql.type;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.List;
@@ -22,12 +23,12 @@ public record ListType(CqlType element, boolean isFrozen) implements CqlType {
     }
 
     @Override
-    public Bytes sortCollections(Bytes value) {
+    public Bytes sortCollections(Bytes value, StatementBudget budget) {
         if (element.parts().isEmpty()) {
             return value;
         }
         var elements = Elements.deserializeListOrSet(value).stream()
-                .map(element::sortCollections)
+                .map(part -> element.sortCollections(part, budget))
                 .toList();
         return Elements.serializeListOrSet(elements);
     }

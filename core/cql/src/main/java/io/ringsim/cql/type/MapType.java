@@ -1,5 +1,6 @@
 package io.ringsim.cql.type;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.ArrayList;
@@ -27,20 +28,20 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
     }
 
     @Override
-    public Bytes sortCollections(Bytes map) {
+    public Bytes sortCollections(Bytes map, StatementBudget budget) {
         var parts = Elements.deserializeMap(map);
         for (int i = 0; i < parts.size(); i++) {
-            parts.set(i, (i % 2 == 0 ? key : value).sortCollections(parts.get(i)));
+            parts.set(i, (i % 2 == 0 ? key : value).sortCollections(parts.get(i), budget));
         }
-        return serialize(parts);
+        return serialize(parts, budget);
     }
 
     /**
      * Serializes a map from alternating keys and values, which need not be sorted. For duplicate keys, the last value
      * wins.
      */
-    public Bytes serialize(List<Bytes> keysAndValues) {
-        var sorted = new TreeMap<Bytes, Bytes>(key);
+    public Bytes serialize(List<Bytes> keysAndValues, StatementBudget budget) {
+        var sorted = new TreeMap<Bytes, Bytes>(budget.checking(key));
         for (int i = 0; i < keysAndValues.size(); i += 2) {
             sorted.put(keysAndValues.get(i), keysAndValues.get(i + 1));
         }
@@ -50,9 +51,9 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
     }
 
     /** Looks up a key in a serialized map. */
-    public Optional<Bytes> get(Bytes map, Bytes lookupKey) {
+    public Optional<Bytes> get(Bytes map, Bytes lookupKey, StatementBudget budget) {
         var parts = Elements.deserializeMap(map);
-        int index = Elements.indexOf(parts, Elements.MAP_PARTS, key, lookupKey);
+        int index = Elements.indexOf(parts, Elements.MAP_PARTS, budget.checking(key), lookupKey);
         return index < 0 ? Optional.empty() : Optional.of(parts.get(index + 1));
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.cql.type;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.List;
@@ -22,15 +23,17 @@ public record SetType(CqlType element, boolean isFrozen) implements CqlType {
     }
 
     @Override
-    public Bytes sortCollections(Bytes value) {
-        return serialize(Elements.deserializeListOrSet(value).stream()
-                .map(element::sortCollections)
-                .toList());
+    public Bytes sortCollections(Bytes value, StatementBudget budget) {
+        return serialize(
+                Elements.deserializeListOrSet(value).stream()
+                        .map(part -> element.sortCollections(part, budget))
+                        .toList(),
+                budget);
     }
 
     /** Serializes a set from elements that need not be sorted. */
-    public Bytes serialize(List<Bytes> elements) {
-        var sorted = new TreeSet<>(element);
+    public Bytes serialize(List<Bytes> elements, StatementBudget budget) {
+        var sorted = new TreeSet<>(budget.checking(element));
         sorted.addAll(elements);
         return Elements.serializeListOrSet(sorted);
     }

@@ -73,11 +73,11 @@ public final class TypeClassNames {
     }
 
     private static String normalizeAlias(String text) {
-        var parts = text.split("\\s*=>", 2);
-        if (parts.length != 2 || !parts[0].matches("\\w")) {
+        var parts = text.split("=>", 2);
+        if (parts.length != 2 || !parts[0].strip().matches("\\w")) {
             throw syntaxError(text, "expected an alias such as s => UTF8Type");
         }
-        return parts[0] + "=>" + normalizeComponent(parts[1]);
+        return parts[0].strip() + "=>" + normalizeComponent(parts[1]);
     }
 
     /** Splits a name into its class and parameters, and reports a failure as Cassandra's syntax error. */

@@ -54,6 +54,9 @@ final class ValueChecks {
         check(
                 value.isEmpty() || value.size() >= Integer.BYTES,
                 "Expected 0 or at least 4 bytes (" + value.size() + ")");
+        check(
+                value.size() <= ValueText.MAX_NUMBER_BYTES,
+                "A decimal must not be larger than " + ValueText.MAX_NUMBER_BYTES + " bytes");
         check(value.size() != Integer.BYTES, "Expected the digits of a decimal after its scale");
     }
 

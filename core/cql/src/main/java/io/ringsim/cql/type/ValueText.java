@@ -1,5 +1,6 @@
 package io.ringsim.cql.type;
 
+import io.ringsim.cql.response.CqlError;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.math.BigDecimal;
@@ -16,6 +17,14 @@ import java.util.UUID;
 public final class ValueText {
     /** The offset between the UUID epoch (1582-10-15) and the Unix epoch, in units of 100 ns. */
     public static final long UUID_EPOCH_OFFSET = 0x01B21DD213814000L;
+
+    /** The size of the largest decimal, and of the largest varint in arithmetic. One operation on it takes milliseconds. */
+    public static final int MAX_NUMBER_BYTES = 64 << 10;
+
+    /** The length of the longest text of a number, or of any other value that is no string or blob. */
+    private static final int MAX_LENGTH = 100_000;
+
+    private static final List<SimpleType> STRINGS = List.of(SimpleType.ASCII, SimpleType.TEXT, SimpleType.BLOB);
 
     /** The types for which an empty text is an error instead of a zero-length value. */
     private static final List<SimpleType> NEVER_EMPTY = List.of(
@@ -36,6 +45,8 @@ public final class ValueText {
     public static Bytes parse(SimpleType type, String text) {
         if (text.isEmpty() && !NEVER_EMPTY.contains(type)) {
             return Bytes.EMPTY;
+        } else if (!STRINGS.contains(type)) {
+            checkLength(text);
         }
         return switch (type) {
             case ASCII, TEXT -> {
@@ -59,6 +70,14 @@ public final class ValueText {
             case TIMESTAMP -> Bytes.ofLong(TimeText.parseTimestamp(text));
             case DURATION -> DurationValue.parse(text).toBytes();
         };
+    }
+
+    /** Returns the text of a number, or rejects it as too long. The time to parse digits grows with their square. */
+    public static String checkLength(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw CqlError.unsupported("A number or time of more than " + MAX_LENGTH + " characters");
+        }
+        return text;
     }
 
     /** Parses text as the comparator does, and reports a failure in Cassandra's words. */

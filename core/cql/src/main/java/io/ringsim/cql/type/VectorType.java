@@ -86,11 +86,12 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
     }
 
     @Override
-    public Bytes sortCollections(Bytes value) {
+    public Bytes sortCollections(Bytes value, StatementBudget budget) {
         return element.parts().isEmpty()
                 ? value
-                : serialize(
-                        elementsOf(value).stream().map(element::sortCollections).toList());
+                : serialize(elementsOf(value).stream()
+                        .map(part -> element.sortCollections(part, budget))
+                        .toList());
     }
 
     @Override

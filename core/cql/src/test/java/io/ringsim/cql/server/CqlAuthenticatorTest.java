@@ -3,8 +3,10 @@ package io.ringsim.cql.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.schema.Schema;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class CqlAuthenticatorTest {
+    /** A password that is rejected without a hash, which keeps the tests fast. */
+    private static final String OVERLONG = "guess".repeat(20);
+
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final List<String> log = new ArrayList<>();
     private final Queue<Runnable> timers = new ArrayDeque<>();
@@ -25,26 +30,64 @@ class CqlAuthenticatorTest {
             work::add,
             new FailedLoginLog(log::add, (delay, task) -> timers.add(task)));
 
+    private boolean isClosed;
+
     private CompletableFuture<Login> logIn(String user, String password) {
-        return logins.authenticate(("\0" + user + "\0" + password).getBytes(StandardCharsets.UTF_8), "10.0.0.7")
+        return logins.authenticate(
+                        ("\0" + user + "\0" + password).getBytes(StandardCharsets.UTF_8), "10.0.0.7", () -> isClosed)
                 .toCompletableFuture();
     }
 
     @Test
     void passwordGuessingUsesOneThreadAndABoundedQueueAndDoesNotBlockConfiguredUsers() {
         for (int i = 0; i < CqlAuthenticator.MAX_PENDING; i++) {
-            assertThat(logIn("shop", "guess")).isNotDone();
+            assertThat(logIn("shop", OVERLONG)).isNotDone();
         }
         assertThat(work).hasSize(1);
-        assertThatThrownBy(logIn("shop", "guess")::join).hasMessageContaining("Too many pending login attempts");
+        assertThatThrownBy(logIn("shop", OVERLONG)::join).hasMessageContaining("Too many pending login attempts");
         assertThat(logIn("alice", "tea")).isCompleted();
 
         while (!work.isEmpty()) {
             work.remove().run();
         }
-        var later = logIn("shop", "guess");
+        var later = logIn("shop", OVERLONG);
         work.remove().run();
         assertThatThrownBy(later::join).hasMessageContaining("username shop and/or password are incorrect");
+    }
+
+    /** Counts allocated bytes instead of time: bcrypt copies its S-boxes of 4 KiB. */
+    @Test
+    void aFailedLoginComputesAHashWhetherOrNotTheUserExists() {
+        long withoutHash = bytesAllocatedByLogin("nobody", OVERLONG);
+
+        for (var user : List.of("nobody", "alice", "bob")) {
+            assertThat(bytesAllocatedByLogin(user, "guess")).as(user).isGreaterThan(withoutHash + 3_000);
+        }
+    }
+
+    private long bytesAllocatedByLogin(String user, String password) {
+        return bytesAllocatedBy(() -> {
+            var login = logIn(user, password);
+            work.remove().run();
+            assertThat(login).isCompletedExceptionally();
+        });
+    }
+
+    private static long bytesAllocatedBy(Runnable action) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        action.run(); // loads the classes
+        long before = threads.getCurrentThreadAllocatedBytes();
+        action.run();
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Test
+    void theCheckOfAClientThatHasDisconnectedIsSkipped() {
+        var login = logIn("bob", "tea");
+        isClosed = true;
+        work.remove().run();
+
+        assertThat(login).isCompletedExceptionally();
     }
 
     @Test
@@ -61,13 +104,15 @@ class CqlAuthenticatorTest {
 
     @Test
     void failedLoginsAreLoggedWithoutPasswordsOrForgedLinesAndAFloodIsCounted() {
-        assertThat(logIn("eve\nERROR forged", "guess")).isNotDone();
+        assertThat(logIn("eve\nERROR forged", OVERLONG)).isNotDone();
         work.remove().run();
         for (int i = 1; i < FailedLoginLog.LINES_PER_INTERVAL + 90; i++) {
-            assertThat(logIn("alice", "guess")).isCompletedExceptionally();
+            assertThat(logIn("alice", OVERLONG)).isNotDone();
+            work.remove().run();
         }
         timers.remove().run();
-        assertThat(logIn("alice", "guess")).isCompletedExceptionally();
+        assertThat(logIn("alice", OVERLONG)).isNotDone();
+        work.remove().run();
 
         assertThat(log)
                 .hasSize(FailedLoginLog.LINES_PER_INTERVAL + 2)

@@ -16,6 +16,7 @@ import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.Supported;
 import com.datastax.oss.protocol.internal.response.result.SetKeyspace;
 import com.datastax.oss.protocol.internal.response.result.Void;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.Mode;
@@ -100,6 +101,7 @@ class CqlServerLimitsTest {
                 new CqlClusterInfo("shop", any -> Optional.empty()),
                 interceptor,
                 new CqlAccessSettings(passwords, Optional.empty(), Optional.empty(), limits),
+                CoordinatorSettings.defaults(),
                 CqlServerLimitsTest.<CqlServer.BindStatus>spawn(name + "-owner", opened::complete));
         SYSTEM.systemActorOf(server, name, Props.empty());
         return ((CqlServer.Listening) opened.join()).address();

@@ -15,8 +15,10 @@ import com.datastax.oss.protocol.internal.request.Startup;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.result.Rows;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.SmallRing;
+import io.ringsim.runtime.Clock;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -25,6 +27,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +38,16 @@ import org.jspecify.annotations.Nullable;
  * {@code k}.
  */
 public final class SimulatedConnection implements AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private static final int VERSION = 4;
     private static final FrameCodec<WireBuffer> CODEC = FrameCodec.defaultClient(new BufferCodec(), Compressor.none());
 
     private final SmallRing ring;
     private final Supplier<CqlConnection> server;
     private final CqlConnection connection;
+    private final AtomicLong computeNanos = new AtomicLong();
+    private long nanosPerCheck;
 
     public SimulatedConnection() {
         this(Interceptor.NONE);
@@ -59,6 +68,7 @@ public final class SimulatedConnection implements AutoCloseable {
                 ring.node("n1"),
                 facts,
                 CqlAccessSettings.of(passwords).serverInfo(List::of),
+                CoordinatorSettings.defaults(),
                 ring.state("n1"));
         var moments = new TimestampGenerator(ring.system(), "n1");
         var cache = new PreparedCache();
@@ -68,10 +78,16 @@ public final class SimulatedConnection implements AutoCloseable {
                 () -> node.refresh().thenApply(state -> state.schema()),
                 Runnable::run,
                 new FailedLoginLog(line -> {}, (delay, task) -> {}));
+        var clock = Clock.of(ring.system());
+        var queues = new RequestQueue.Shared(
+                ring.system().executionContext(),
+                () -> clock.nanos() + computeNanos.addAndGet(nanosPerCheck),
+                TIMEOUT,
+                new Semaphore(RequestQueue.MAX_SLOW_TASKS));
         server = () -> {
             var framing = new ConnectionCodec(1 << 20);
             return new CqlConnection(
-                    new RequestExecutor(node, cache, moments, interceptor, authorizer),
+                    new RequestExecutor(node, new RequestQueue(queues), cache, moments, interceptor, authorizer),
                     new Tracer(node, moments, address.getAddress()),
                     new EventSubscription(new NoEvents(), framing),
                     framing,
@@ -158,8 +174,24 @@ public final class SimulatedConnection implements AutoCloseable {
                 .array();
     }
 
+    /** Makes computing take time, which it otherwise does not in a simulation: this much for each check of a deadline. */
+    void setTimePerCheck(Duration time) {
+        nanosPerCheck = time.toNanos();
+    }
+
+    void disconnect() {
+        connection.close();
+    }
+
     Message ask(byte[] frame) {
-        var response = connection.respond(ByteString.fromArray(frame), false).toCompletableFuture();
+        return await(send(frame));
+    }
+
+    CompletableFuture<ByteString> send(byte[] frame) {
+        return connection.respond(ByteString.fromArray(frame), false).toCompletableFuture();
+    }
+
+    Message await(CompletableFuture<ByteString> response) {
         for (int step = 0; step < 2_000 && !response.isDone(); step++) {
             ring.runFor(Duration.ofMillis(10));
         }

@@ -3,6 +3,7 @@ package io.ringsim.cql.type;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class ValueCodecsTest {
         var negative = ValueText.ofInt(-1);
 
         var sorted = new SetType(SimpleType.INT, true)
-                .sortCollections(Elements.serializeCollection(List.of(one, negative, one), 1));
+                .sortCollections(Elements.serializeCollection(List.of(one, negative, one), 1), new StatementBudget());
 
         assertThat(Elements.deserializeCollection(sorted, 1)).containsExactly(negative, one);
     }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Interceptor;
 import io.ringsim.cql.system.CqlClusterInfo;
@@ -32,6 +33,7 @@ public final class CqlListeners {
 
     private final ActorContext<?> host;
     private final ClientPorts ports;
+    private final CoordinatorSettings settings;
     private final CqlClusterInfo clusterInfo;
     private final CqlHooks hooks;
     private final Interceptor interceptor;
@@ -54,12 +56,14 @@ public final class CqlListeners {
             ActorContext<?> host,
             String clusterName,
             ClientPorts ports,
+            CoordinatorSettings settings,
             Hosts hosts,
             CqlHooks hooks,
             Interceptor interceptor,
             ActorRef<CqlListener.ListenerState> owner) {
         this.host = host;
         this.ports = ports;
+        this.settings = settings;
         this.clusterInfo =
                 new CqlClusterInfo(clusterName, node -> hooks.addressOf(node).or(() -> deriveAddress(node, hosts)));
         this.hooks = hooks;
@@ -149,7 +153,8 @@ public final class CqlListeners {
                 new CqlListener.Start(/* isRestart= */ boundPorts.containsKey(node), isAwaited),
                 opened -> Behaviors.<CqlServer.Command>setup(server -> {
                     hooks.serverStarted(node, server.getSelf());
-                    return CqlServer.create(actor, address, clusterInfo, interceptor, ports.admission(), opened);
+                    return CqlServer.create(
+                            actor, address, clusterInfo, interceptor, ports.admission(), settings, opened);
                 }),
                 owner);
     }

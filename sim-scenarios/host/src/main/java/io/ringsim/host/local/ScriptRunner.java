@@ -3,6 +3,7 @@ package io.ringsim.host.local;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.server.StatementPreparer;
 import io.ringsim.cql.server.TimestampGenerator;
 import io.ringsim.cql.statement.ConsistencyCodes;
@@ -44,7 +45,7 @@ final class ScriptRunner {
     void run(CqlshScript.Step step) {
         preparer.updateState(ring.state());
         try {
-            var prepared = preparer.prepare(step.parsed(), step.keyspace());
+            var prepared = preparer.prepare(step.parsed(), step.keyspace(), new StatementBudget());
             CqlError.check(prepared.variables().isEmpty(), "a script cannot have bind markers; use literals");
             var levels = step.level().map(List::of).orElse(DEFAULT_LEVELS);
             execute(levels, level -> prepared.execute(options(level, step.serialLevel())));
