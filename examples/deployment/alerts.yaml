@@ -101,6 +101,14 @@ groups:
           summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
           description: ringsim info names the file. Repair the node, which fetches the table from the other replicas.
 
+      # Three times the default repair-interval.
+      - alert: RingSimRepairOverdue
+        expr: ringsim_table_unrepaired_seconds > 3 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.table }} on {{ $labels.instance }} has had no complete repair for {{ $value | humanizeDuration }}."
+          description: The table keeps its tombstones until then. Start, replace or remove each node that is down. Otherwise the log of some host says why its scheduled repair fails.
+
       - alert: RingSimCertificateExpiring
         expr: ringsim_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         labels: { severity: warning }

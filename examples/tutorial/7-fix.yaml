@@ -11,13 +11,14 @@ workload:
   mix: { writes: 40%, deletes: 20% }
   keys: { count: 20 }
   consistency: QUORUM
+profile: "5.0"
 model:
   max_hint_window: 0s
   storage: { gc_grace: 10d }
 faults:
   mix: [crash]
-  from: 30s
-  until: 90s
+  from: 3m
+  until: 4m
   pace: { every: 10s, shortest: 5s, longest: 1m }
 timeline:
   - { at: 10s, do: bootstrap, node: n5 }

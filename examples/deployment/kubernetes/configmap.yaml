@@ -31,7 +31,7 @@ data:
       # One rack per host, so that no pod holds two replicas of the same data.
       rack = ${POD_NAME}
       commitlog-sync = group
-      # Delivers the writes and deletions that hints have missed, well within gc_grace_seconds.
+      # The default. Delivers the writes that hints have missed, and releases tombstones for compaction.
       repair-interval = 1d
       keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
 

@@ -1,7 +1,7 @@
 # Deleted data must not return while nodes compact, purge tombstones, crash and restart.
 ringsim: 1
 name: deletes
-description: Clients delete often. Nodes have tiny memtables, compact constantly, purge tombstones after 40s, and crash.
+description: Clients delete often. Nodes have tiny memtables, compact constantly, purge tombstones after repairs, and are away for longer than gc_grace.
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,7 +13,7 @@ keyspaces:
       orders: { rows: 20, row: 20B }
 model:
   commitlog_sync: batch
-  storage: { memtable: 1KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 40s }
+  storage: { memtable: 1KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 30s }
 workload:
   clients: 4
   rate: 8/s
@@ -28,6 +28,8 @@ timeline:
   - { at: 45s, fault: crash, node: n1, restart_after: 5s }
   - { at: 90s, fault: crash, node: n2, restart_after: 5s }
   - { at: 135s, fault: crash, node: n3, restart_after: 5s }
+operations: { mix: repair, from: 5s, until: 2m30s }
+faults: { mix: [crash, partition, pause], from: 25s, until: 2m30s, pace: { every: 1m, shortest: 1s, longest: 5s } }
 expect:
   - { acknowledged_writes_lost: 0 }
 limits: { virtual: 1h, events: 5M }

@@ -3,7 +3,7 @@ ringsim: 1
 name: hosts
 description: Whole hosts with CQL clients found a ring, under random faults, operations and schema changes.
 membership: akka-cluster
-drawn: [racks, replication]
+drawn: [racks, replication, storage.gc_grace, storage.memtable, storage.min_threshold]
 ring:
   founding: true
   nodes_per_host: 2

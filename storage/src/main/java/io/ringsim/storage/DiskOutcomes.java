@@ -7,7 +7,7 @@ import io.ringsim.data.Rejection;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.table.Io;
-import io.ringsim.storage.table.ReadTooLargeException;
+import io.ringsim.storage.table.RejectedException;
 import io.ringsim.storage.table.TableDroppedException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -28,9 +28,10 @@ final class DiskOutcomes {
     }
 
     static LocalStore.Refused toRefusal(IOException failure) {
-        if (failure instanceof ReadTooLargeException tooLarge) {
-            return new LocalStore.Refused(tooLarge.rejection());
+        if (failure instanceof RejectedException rejected) {
+            return new LocalStore.Refused(rejected.rejection());
         }
+
         return new LocalStore.Refused(
                 failure instanceof TableDroppedException dropped
                         ? new Rejection.ObsoleteTable(dropped.table())

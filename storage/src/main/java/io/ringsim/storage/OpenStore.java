@@ -289,6 +289,9 @@ final class OpenStore {
     }
 
     private void replaceRecord(NodeRecord newRecord, Io.Outcome<Boolean> outcome) {
+        if (newRecord.metadata().epoch() != record.metadata().epoch()) {
+            newRecord.metadata().committed().ifPresent(engine.tables()::setReplication);
+        }
         record = newRecord;
         io.run(Io.TaskQueue.FLUSH, () -> writeRecord(newRecord), outcome);
     }

@@ -1,8 +1,5 @@
 package io.ringsim.storage;
 
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.Set;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
@@ -28,6 +25,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The files of the snapshots on one disk. All methods block on the disk.
@@ -192,7 +192,8 @@ public record SnapshotFiles(Disk disk) {
         if (names.contains(MANIFEST)) {
             addSnapshot(search, directory);
         } else if (containsSSTables(names)) {
-            search.addProblem(directory + " has SSTables, but their " + MANIFEST + " is missing; " + MISSING_FILE_REMEDY);
+            search.addProblem(
+                    directory + " has SSTables, but their " + MANIFEST + " is missing; " + MISSING_FILE_REMEDY);
         } else if (ancestors.size() < MAX_DEPTH) {
             var path = Stream.concat(ancestors.stream(), Stream.of(realPath)).toList();
             for (var name : TableDirectories.subdirectories(disk, directory)) {

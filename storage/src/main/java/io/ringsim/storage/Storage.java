@@ -206,7 +206,10 @@ public final class Storage {
                 tables(setup.disk(), record, setup.schema()),
                 setup.settings(),
                 setup.writing(),
-                startup::onTablesOpened);
+                tables -> {
+                    record.metadata().committed().ifPresent(tables::setReplication); // before the replay can compact
+                    startup.onTablesOpened(tables);
+                });
         var schema = record.metadata().schema();
         if (schema.isPresent()) {
             TableDirectories.deleteObsolete(setup.disk(), schema.get()::isObsolete);

@@ -42,10 +42,7 @@ final class StoreMaintenanceHandlers {
     private final AtomicLong cleanupStopCount = new AtomicLong();
 
     StoreMaintenanceHandlers(
-            StorageEngine engine,
-            ExecutorIo io,
-            SuspendedRanges suspended,
-            Supplier<NodeRecord> nodeRecord) {
+            StorageEngine engine, ExecutorIo io, SuspendedRanges suspended, Supplier<NodeRecord> nodeRecord) {
         this.nodeRecord = nodeRecord;
         this.suspended = suspended;
         this.engine = engine;
@@ -63,6 +60,8 @@ final class StoreMaintenanceHandlers {
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
                 .onMessage(Maintenance.SetCompactionThroughput.class, this::onSetCompactionThroughput)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
+                .onMessage(Maintenance.GetRepairState.class, this::onGetRepairState)
+                .onMessage(Maintenance.RecordRepair.class, this::onRecordRepair)
                 .onMessage(Maintenance.Refetch.class, this::onRefetch)
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken);
     }
@@ -156,6 +155,40 @@ final class StoreMaintenanceHandlers {
         return Behaviors.same();
     }
 
+    private Behavior<LocalStore.Command> onGetRepairState(Maintenance.GetRepairState request) {
+        long now = engine.nowSeconds();
+        var gcBefore = new TreeMap<String, Long>();
+        for (var table : engine.tables().inKeyspace(request.ranges().keyspace())) {
+            gcBefore.put(
+                    table.table().id().uniqueName(),
+                    table.purgeBounds().gcBefore(request.ranges().ranges(), now));
+        }
+        var entry = nodeRecord.get().metadata().committed();
+        long topologyEpoch = entry.map(newest -> newest.topology().epoch()).orElse(0L);
+        boolean hadUnstreamedLoss = entry.isPresent()
+                && entry.get()
+                                .history()
+                                .lastUnstreamedLossSeconds(request.ranges().keyspace())
+                        > 0;
+        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, hadUnstreamedLoss, gcBefore));
+        return Behaviors.same();
+    }
+
+    /** Runs on the flush queue, like the drop of a table, whose manifest must not be written afterwards. */
+    private Behavior<LocalStore.Command> onRecordRepair(Maintenance.RecordRepair repair) {
+        Io.Task<Long> record = () -> {
+            for (var table : engine.tables().inKeyspace(repair.ranges().keyspace())) {
+                if (repair.tables().contains(table.table().id().uniqueName())) {
+                    table.availability().check();
+                    table.purgeBounds().recordRepair(repair.ranges().ranges(), repair.startSeconds());
+                }
+            }
+            return 0L;
+        };
+        io.run(Io.TaskQueue.FLUSH, record, replyingWithResult(repair.replyTo()));
+        return Behaviors.same();
+    }
+
     private Behavior<LocalStore.Command> onRefetch(Maintenance.Refetch refetch) {
         Io.Outcome<Long> reply =
                 DiskOutcomes.replyingTo(refetch.replyTo(), any -> corruptTables(), DiskOutcomes::toFailure);
@@ -213,17 +246,21 @@ final class StoreMaintenanceHandlers {
                     && !validate.tables().contains(table.table().id())) {
                 continue;
             }
+            long localBound = table.purgeBounds().gcBefore(requested.ranges(), engine.nowSeconds());
+            long gcBefore = validate.gcBefore().getOrDefault(table.table().id().uniqueName(), localBound);
             table.availability()
-                    .runUnlessDropped(() -> addTrees(table, requested.ranges(), trees), /* fallback= */ false);
+                    .runUnlessDropped(
+                            () -> addTrees(table, requested.ranges(), gcBefore, trees), /* fallback= */ false);
         }
         return trees;
     }
 
     private static boolean addTrees(
-            TableStore table, List<TokenRange> ranges, SortedMap<TableId, List<MerkleTree>> trees) throws IOException {
+            TableStore table, List<TokenRange> ranges, long gcBefore, SortedMap<TableId, List<MerkleTree>> trees)
+            throws IOException {
         var tableTrees = new ArrayList<MerkleTree>();
         for (var range : ranges) {
-            tableTrees.add(table.merkleTree(range));
+            tableTrees.add(table.validate(range, gcBefore));
         }
         trees.put(table.table().id(), tableTrees);
         return true;

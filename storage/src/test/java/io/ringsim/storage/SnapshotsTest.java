@@ -2,6 +2,7 @@ package io.ringsim.storage;
 
 import static io.ringsim.storage.StoreWorld.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.Bytes;
@@ -26,6 +27,7 @@ import io.ringsim.storage.engine.SyncMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -219,5 +221,33 @@ class SnapshotsTest {
         assertThat(new SnapshotFiles(disk).find(Optional.empty()).snapshots())
                 .extracting(Snapshots.Stored::manifest)
                 .containsExactly(new Snapshots.Manifest(SPEC, 5, Duration.ZERO, List.of()));
+    }
+
+    @Test
+    void aForgedManifestIsNamed() throws IOException {
+        var store = storeWithRows(BATCH);
+        take(store, Duration.ZERO);
+        var files = new SnapshotFiles(disk);
+        var stored = files.find(Optional.empty()).snapshots().get(0);
+        assertThatIOException()
+                .isThrownBy(() -> files.verify(stored, TABLE, -1))
+                .withMessageContaining("snapshots/monday/");
+
+        // The CBOR headers of a string, a byte string and an array, each with 2^31 - 16 elements, in arrays of any
+        // depth.
+        for (var header : List.of("7a7ffffff0", "5a7ffffff0", "9a7ffffff0")) {
+            for (int depth = 0; depth < 5; depth++) {
+                var body = HexFormat.of().parseHex("81".repeat(depth) + header);
+                var content = ByteBuffer.allocate(Integer.BYTES + body.length)
+                        .putInt(Bytes.wrap(body).crc32c())
+                        .put(body);
+                WholeFiles.write(disk, "snapshots/monday/snapshot-manifest", content.array());
+
+                assertThat(files.find(Optional.empty()).problems())
+                        .singleElement()
+                        .asString()
+                        .startsWith("snapshots/monday/snapshot-manifest");
+            }
+        }
     }
 }

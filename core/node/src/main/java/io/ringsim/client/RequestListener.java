@@ -51,7 +51,7 @@ public interface RequestListener {
     enum Discard {
         /** Its table was dropped or truncated. */
         OBSOLETE,
-        /** The replica was down for longer than the hint window, or the hint is older than {@code gc_grace_seconds}. */
+        /** The replica was down for longer than the hint window, or the write is too old for {@code gc_grace_seconds}. */
         EXPIRED,
         /** The hints for the replica, or those that the disk has rejected, reached their limit in bytes. */
         OVERFLOW,

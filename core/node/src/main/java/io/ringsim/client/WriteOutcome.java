@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** The outcome of a write. The client receives exactly one. Immutable. */
 public sealed interface WriteOutcome extends RequestListener.Outcome
@@ -14,6 +15,12 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
                 WriteOutcome.WriteFailed,
                 Unavailable,
                 NotCoordinated {
+    /** {@return whether the write failed only because replicas rejected it with {@link Rejection.WriteTooOld}} */
+    @API(status = API.Status.INTERNAL)
+    default boolean isTooOld() {
+        return false;
+    }
+
     /**
      * The write achieved its consistency level.
      *
@@ -61,6 +68,11 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
         /** Creates the outcome with an immutable copy of the map. */
         public WriteFailed {
             reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
+        }
+
+        @Override
+        public boolean isTooOld() {
+            return reasons.values().stream().allMatch(Rejection.WriteTooOld.class::isInstance);
         }
 
         @Override

@@ -176,6 +176,10 @@ final class BatchlogEntry {
 
     /** Counts a rejection or a timeout, and adds the write to {@code failedWrites} if the next round must repeat it. */
     private void recordOutcome(Mutation write, WriteOutcome outcome, List<Mutation> failedWrites) {
+        if (outcome.isTooOld()) {
+            setup.discards().add(RequestListener.Discard.EXPIRED, 1, "a write of a logged batch");
+            return;
+        }
         isRoundRejected |= outcome instanceof WriteOutcome.WriteFailed;
         boolean isLeftToHints = false;
         if (outcome instanceof WriteOutcome.WriteTimedOut) {

@@ -141,6 +141,7 @@ final class ClientWrites {
         var write = live.get();
         long ageSeconds = requests.nowSeconds() - replay.createdAtSeconds();
         if (ageSeconds >= requests.planner().gcGraceSeconds(write)) {
+            requests.discards().add(RequestListener.Discard.EXPIRED, 1, "a write of a logged batch");
             client.tell(new WriteOutcome.Written(List.of()));
             return;
         }
@@ -283,7 +284,8 @@ final class ClientWrites {
     /** Replicates the counter shards that this node, as the leader, has applied locally. */
     void onCounterApplied(Coordinator.CounterApplied applied) {
         var update = applied.count();
-        write(applied.write(), WriteType.COUNTER, update.level(), update.ring(), applied.client());
+        var shards = applied.write().datedAt(requests.nowSeconds());
+        write(shards, WriteType.COUNTER, update.level(), update.ring(), applied.client());
     }
 
     void truncate(Coordinator.Truncate truncate) {

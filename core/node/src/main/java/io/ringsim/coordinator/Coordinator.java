@@ -497,13 +497,13 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     .tell(new NotCoordinated(new Rejection.Overloaded("Too many in flight hints on " + setup.self())));
             return;
         }
-        var bound =
-                new Incarnations(requests.planner().schema(), /* resolvesNames= */ true).bind(request, request.ring());
+        var bound = new Incarnations(requests.planner().schema(), /* resolvesNames= */ true, requests::nowSeconds)
+                .bind(request, request.ring());
         attempt(bound, replicaAccess, requests.nanos(), Duration.ZERO);
     }
 
     private void startAgain(Restart restart) {
-        var bound = new Incarnations(requests.planner().schema(), /* resolvesNames= */ false)
+        var bound = new Incarnations(requests.planner().schema(), /* resolvesNames= */ false, requests::nowSeconds)
                 .bind(restart.request(), setup.ring().get());
         var elapsed = Duration.ofNanos(requests.nanos() - restart.startNanos());
         attempt(bound, restart.replicas(), restart.startNanos(), elapsed);

@@ -222,6 +222,8 @@ final class HintDelivery {
         if (isCopied && segment.contains(delivered.hint())) {
             if (delivered.outcome() instanceof WriteOutcome.Written) {
                 log.remove(segment, delivered.hint());
+            } else if (delivered.outcome().isTooOld()) {
+                log.discard(segment, delivered.hint(), Discard.EXPIRED, /* detail= */ "");
             } else {
                 onFailed(segment, delivered.hint(), delivered.outcome());
                 boolean isRejected = delivered.outcome() instanceof WriteOutcome.WriteFailed;

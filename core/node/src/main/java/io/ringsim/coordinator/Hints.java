@@ -119,7 +119,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
      */
     private long nextNumber;
 
-    /** The last hint that its replica or a peer has acknowledged. Only an assertion uses it. */
+    /** The last hint that its replica or a peer has acknowledged, or rejected as too old. Only an assertion uses it. */
     private Optional<PeerTable.Id> lastAcknowledged = Optional.empty();
 
     private Hints(
@@ -274,7 +274,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     }
 
     private Behavior<Command> onDelivered(Delivered delivered) {
-        if (delivered.outcome() instanceof WriteOutcome.Written) {
+        if (delivered.outcome() instanceof WriteOutcome.Written
+                || delivered.outcome().isTooOld()) {
             lastAcknowledged = Optional.of(delivered.hint());
         }
         delivery.onDelivered(delivered);

@@ -14,6 +14,7 @@ import io.ringsim.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Binds client requests to the current incarnations of their tables, and recognizes data for obsolete incarnations.
@@ -24,8 +25,9 @@ import java.util.Optional;
  *
  * @param resolvesNames whether an {@linkplain TableId#isInitial initial id} stands for whichever table now has that
  *     name; false for a request that has been bound before
+ * @param nowSeconds returns the creation time for the writes that have none yet, in seconds since the epoch
  */
-record Incarnations(Schema schema, boolean resolvesNames) {
+record Incarnations(Schema schema, boolean resolvesNames, LongSupplier nowSeconds) {
     Coordinator.ClientRequest bind(Coordinator.ClientRequest request, Coordinator.RingSnapshot ring) {
         if (request instanceof Coordinator.Write write) {
             return new Coordinator.Write(bind(write.mutation()), write.level(), ring, write.replyTo());
@@ -56,13 +58,10 @@ record Incarnations(Schema schema, boolean resolvesNames) {
 
     private Mutation bind(Mutation write) {
         var updates = new ArrayList<Mutation.Update>(write.updates().size());
-        boolean isChanged = false;
         for (var update : write.updates()) {
-            var table = bind(update.table());
-            isChanged |= !table.equals(update.table());
-            updates.add(new Mutation.Update(table, update.partition()));
+            updates.add(new Mutation.Update(bind(update.table()), update.partition()));
         }
-        return isChanged ? new Mutation(write.key(), updates) : write;
+        return new Mutation(write.key(), updates, write.createdAtSeconds()).datedAt(nowSeconds.getAsLong());
     }
 
     private PartitionQuery bind(PartitionQuery query) {
@@ -100,7 +99,9 @@ record Incarnations(Schema schema, boolean resolvesNames) {
         if (live.size() == write.updates().size()) {
             return Optional.of(write);
         }
-        return live.isEmpty() ? Optional.empty() : Optional.of(new Mutation(write.key(), live));
+        return live.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Mutation(write.key(), live, write.createdAtSeconds()));
     }
 
     static List<TableId> tablesOf(Mutation write) {

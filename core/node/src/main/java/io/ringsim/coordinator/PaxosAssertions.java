@@ -125,7 +125,9 @@ final class PaxosAssertions {
         if (response instanceof Promised vote) {
             return vote.state().committed().map(Proposal::ballot).equals(Optional.of(ballot));
         }
-        return response.equals(new Committed(setup.id(), ballot));
+        return response instanceof Committed committed
+                && committed.id() == setup.id()
+                && committed.ballot().equals(ballot);
     }
 
     private void requireQuorum(

@@ -436,7 +436,7 @@ final class PaxosCoordinator {
     /** Replies once the commit level is met. Sends the commit again if a topology change has altered its plan. */
     private Behavior<Replicas.Event> onCommitResponse(
             Replicas.Answered answered, Proposal<Mutation> agreed, Partition before, Set<NodeId> committedOn) {
-        if (acknowledgesCommit(answered, agreed)) {
+        if (acknowledgesCommit(answered, agreed) && ((Committed) answered.answer()).isApplied()) {
             committedOn.add(answered.replica());
         }
         assertions.onResponse(answered);

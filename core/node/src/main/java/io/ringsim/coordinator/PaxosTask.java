@@ -116,6 +116,7 @@ final class PaxosTask {
     private Bytes column = Bytes.EMPTY;
     private long stateTimestamp;
     private boolean hasTriedToCreateTable;
+    private boolean isUpdateSkipped;
 
     /** The state before and after the request, and the writes that the store has applied. Only assertions use them. */
     private PaxosState<Mutation> stateBefore = PaxosState.initial();
@@ -264,12 +265,11 @@ final class PaxosTask {
             return granted ? persist(state.accept(propose.proposal()), response) : end(response);
         }
         var commit = (Commit) request;
-        var response = new Committed(commit.id(), commit.proposal().ballot());
-        var committedState = state.commit(commit.proposal());
+        Next persistCommit = () -> persist(
+                state.commit(commit.proposal()),
+                new Committed(commit.id(), commit.proposal().ballot(), !isUpdateSkipped));
         var update = commit.proposal().value();
-        return update.isPresent()
-                ? apply(update.get(), () -> persist(committedState, response))
-                : persist(committedState, response);
+        return update.isPresent() ? apply(update.get(), persistCommit) : persistCommit.begin();
     }
 
     private Behavior<Event> persist(PaxosState<Mutation> state, StorageMessage.Response response) {
@@ -289,7 +289,11 @@ final class PaxosTask {
         return Behaviors.receive(Event.class)
                 .onMessage(WriteFinished.class, finished -> {
                     if (finished.outcome() instanceof LocalStore.Refused refused) {
-                        return reject(refused.reason());
+                        // An old commit is recorded all the same, or it would be repeated for ever.
+                        isUpdateSkipped = refused.reason() instanceof Rejection.WriteTooOld;
+                        if (!isUpdateSkipped) {
+                            return reject(refused.reason());
+                        }
                     }
                     appliedWrites++;
                     return next.begin();

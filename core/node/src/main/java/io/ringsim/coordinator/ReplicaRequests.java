@@ -60,7 +60,10 @@ final class ReplicaRequests {
 
     void sendRepair(NodeId replica, Mutation mutation) {
         long id = registerRequest(replica, RequestType.REPAIR);
-        setup.replicas().sendRequest(context, replica, new Mutate(id, mutation));
+        // The repair is as old as the read, because its data may have been deleted since.
+        var readStart =
+                clock.instant().minusNanos(clock.nanos() - setup.client().startNanos());
+        setup.replicas().sendRequest(context, replica, new Mutate(id, mutation.datedAt(readStart.getEpochSecond())));
     }
 
     /** Records that the read awaits a response from the replica, and returns the id for the request. */

@@ -210,8 +210,16 @@ public sealed interface StorageMessage extends WireMessage {
         }
     }
 
-    /** The response to Commit: the replica has applied the proposal with this ballot. */
-    record Committed(long id, Ballot ballot) implements Response {}
+    /**
+     * The response to Commit: the replica has recorded the proposal with this ballot as committed.
+     *
+     * @param isApplied false if the replica has skipped the update, because it is too old
+     */
+    record Committed(long id, Ballot ballot, boolean isApplied) implements Response {
+        public Committed(long id, Ballot ballot) {
+            this(id, ballot, /* isApplied= */ true);
+        }
+    }
 
     /** Asks a peer to store a batch in its batchlog, and to replay the batch unless it is removed in time. */
     @WireName("KeepBatch")

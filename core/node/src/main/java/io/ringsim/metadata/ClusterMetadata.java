@@ -3,6 +3,7 @@ package io.ringsim.metadata;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.schema.Definition;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -74,10 +76,12 @@ public record ClusterMetadata(
      * Returns this content as the entry of the next epoch. A proposer first edits the newest entry with the {@code with}
      * methods, which keep the epoch, and then calls this method.
      *
+     * @param base the newest entry, before the edits
      * @param changeId the random id of the change, which is hashed into the history
+     * @param nowSeconds the proposer's time, in seconds since the epoch
      */
-    public ClusterMetadata next(long changeId) {
-        var nextHistory = history.next(epoch + 1, changeId);
+    public ClusterMetadata next(ClusterMetadata base, long changeId, long nowSeconds) {
+        var nextHistory = history.next(epoch + 1, changeId, OwnershipChange.between(base, this, nowSeconds));
         return new ClusterMetadata(
                 nextHistory,
                 epoch + 1,
@@ -108,6 +112,18 @@ public record ClusterMetadata(
 
     public ClusterMetadata with(RingFormat changed) {
         return new ClusterMetadata(history, epoch, schema, voters, topology, changed);
+    }
+
+    /** Returns whether each range of a keyspace certainly has only one replica, pending replicas included. */
+    public boolean hasOneReplica(ReplicationStrategy strategy) {
+        if (topology.hasPendingChange()) {
+            return false;
+        }
+        long eligibleMembers = topology.members()
+                .filter(member -> strategy.replicationFactor(member.location().datacenter()) > 0)
+                .limit(2)
+                .count();
+        return eligibleMembers < 2 || strategy.replicationFactor() < 2;
     }
 
     /** Returns the keyspaces of the schema. */
@@ -159,7 +175,12 @@ public record ClusterMetadata(
     public ClusterMetadata recoveryEntry(Voter survivor, long changeId) {
         long recoveryEpoch = (epoch / RECOVERY_EPOCHS + 1) * RECOVERY_EPOCHS;
         return new ClusterMetadata(
-                history.next(recoveryEpoch, changeId), recoveryEpoch, schema, List.of(survivor), topology, format);
+                history.next(recoveryEpoch, changeId, Optional.empty()),
+                recoveryEpoch,
+                schema,
+                List.of(survivor),
+                topology,
+                format);
     }
 
     /** Describes in one line how this entry differs from an earlier one. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -17,8 +18,9 @@ import java.util.stream.IntStream;
  * @param ring the identity of the ring
  * @param incarnation the entry that began this incarnation of the log: the founding, or the latest unsafe recovery
  * @param links the latest entries, oldest first; never empty
+ * @param changes the changes of replicas in those entries, oldest first
  */
-public record LogHistory(String ring, Link incarnation, List<Link> links) {
+public record LogHistory(String ring, Link incarnation, List<Link> links, List<OwnershipChange> changes) {
     /** The number of links that an entry keeps. A node that has missed more changes cannot prove its history. */
     public static final int LINKS_MAX = 10_000;
 
@@ -35,8 +37,14 @@ public record LogHistory(String ring, Link incarnation, List<Link> links) {
         }
     }
 
+    /** Creates a history in which no replica has changed. */
+    public LogHistory(String ring, Link incarnation, List<Link> links) {
+        this(ring, incarnation, links, List.of());
+    }
+
     public LogHistory {
         links = List.copyOf(links);
+        changes = List.copyOf(changes);
         if (links.isEmpty()) {
             throw new IllegalArgumentException("the history of ring " + ring + " has no entry");
         }
@@ -53,12 +61,40 @@ public record LogHistory(String ring, Link incarnation, List<Link> links) {
     }
 
     /** Returns the history with the entry that a change adds. An entry that skips epochs begins a new incarnation. */
-    LogHistory next(long epoch, long changeId) {
+    LogHistory next(long epoch, long changeId, Optional<OwnershipChange> change) {
         var link = new Link(epoch, chainHash(newest(), changeId));
         var newLinks = new ArrayList<>(links.subList(Math.max(0, links.size() + 1 - LINKS_MAX), links.size()));
         newLinks.add(link);
         boolean isConsecutive = epoch == newest().epoch() + 1;
-        return new LogHistory(ring, isConsecutive ? incarnation : link, newLinks);
+        var newChanges = new ArrayList<>(changesAfter(newLinks.get(0).epoch()));
+        change.ifPresent(newChanges::add);
+        return new LogHistory(ring, isConsecutive ? incarnation : link, newLinks, newChanges);
+    }
+
+    /** Returns the changes of replicas in the entries after an epoch, oldest first. */
+    public List<OwnershipChange> changesAfter(long epoch) {
+        int first = changes.size();
+        while (first > 0 && changes.get(first - 1).epoch() > epoch) {
+            first--;
+        }
+        return changes.subList(first, changes.size());
+    }
+
+    /** Returns whether {@code gc_grace_seconds} of a table of the keyspace has changed after an epoch. */
+    public boolean hasGcGraceChanged(String keyspace, long epoch) {
+        return changesAfter(epoch).stream()
+                .anyMatch(change -> change.gcGraceChanges().contains(keyspace));
+    }
+
+    /**
+     * Returns the time at which a node may last have lost a range of a keyspace without streaming it, in seconds since
+     * the epoch, or 0 if none has.
+     */
+    public long lastUnstreamedLossSeconds(String keyspace) {
+        return changes.stream()
+                .filter(change -> change.unstreamed().contains(keyspace))
+                .mapToLong(OwnershipChange::seconds)
+                .reduce(0, (earlier, later) -> later);
     }
 
     private static long chainHash(Link previous, long changeId) {

@@ -121,6 +121,19 @@ public record RingTopology(
         return emptyView.withAll(founders).withReplaced(changed, membersFirst);
     }
 
+    /** Returns the state of each node that has a place or is joining, without building the ring. */
+    Stream<Endpoint> members() {
+        var unchangedFounders = founders.stream()
+                .filter(founder -> placementOf(founder.node()).isEmpty()
+                        && departureOf(founder.node(), /* epochOfNode= */ 0).isEmpty());
+        return Stream.concat(placements.stream().map(NodePlacement::state), unchangedFounders);
+    }
+
+    /** Returns whether a change has started, and has neither finished nor been aborted. */
+    public boolean hasPendingChange() {
+        return placements.stream().anyMatch(placement -> placement.status() != Status.NORMAL);
+    }
+
     /** Returns the node's placement; empty for an unknown node, and for a founder that never changed its place. */
     public Optional<NodePlacement> placementOf(NodeId node) {
         return placements.stream()

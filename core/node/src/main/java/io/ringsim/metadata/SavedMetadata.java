@@ -4,7 +4,6 @@ import io.ringsim.paxos.PaxosState;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.Schema;
@@ -50,7 +49,7 @@ public record SavedMetadata(
      * Ranges that the node has lost without streaming, so that it may still have their only copy.
      *
      * @param isOrphaned whether all later replicas were lost, so that the copy may lack their writes
-     * @param sinceSeconds the time at which the node learned of the loss, in seconds since the epoch
+     * @param sinceSeconds the time of the loss, in seconds since the epoch
      */
     public record Retained(KeyspaceRanges ranges, long sinceSeconds, boolean isOrphaned) {
         /** The codec calls this for a record that was saved without the last field. */
@@ -104,9 +103,7 @@ public record SavedMetadata(
 
     /** Returns whether the newest entry has a topology change that has started, and has not finished. */
     public boolean hasPendingChange() {
-        return committed.isPresent()
-                && committed.get().topology().placements().stream()
-                        .anyMatch(placement -> placement.status() != Status.NORMAL);
+        return committed.isPresent() && committed.get().topology().hasPendingChange();
     }
 
     /** Returns whether the node votes on the next entry. */

@@ -28,6 +28,7 @@ import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.movement.MissingData;
+import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
@@ -136,6 +137,11 @@ final class MetadataLog {
 
         void send(NodeId peer, MetadataMessage message) {
             network.send(settings.node(), peer, MetadataMessage.CHANNEL, message);
+        }
+
+        /** Returns the node's time, in seconds since the epoch. */
+        long nowSeconds() {
+            return Clock.of(context.getSystem()).instant().getEpochSecond();
         }
 
         Voter asVoter() {

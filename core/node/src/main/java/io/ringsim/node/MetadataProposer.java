@@ -277,7 +277,7 @@ final class MetadataProposer {
     /** Proposes the entry that a voter has already accepted, or else a new entry with the task's change. */
     private void onPromised(RunningTask task, VotingPhase prepare) {
         var base = prepare.base();
-        var entry = prepare.latestAcceptedEntry().orElseGet(() -> task.nextEntry(base));
+        var entry = prepare.latestAcceptedEntry().orElseGet(() -> task.nextEntry(base, setup.nowSeconds()));
         if (!prepare.checkProposal(entry, ballot, setup.settings())) {
             fail(task, task.refusal("internal error: " + self + " computed an invalid entry; see its log"));
             return;

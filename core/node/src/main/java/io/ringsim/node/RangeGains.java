@@ -2,6 +2,7 @@ package io.ringsim.node;
 
 import io.ringsim.metadata.SavedMetadata.Unfilled;
 import io.ringsim.probe.Assertion;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRange;
@@ -14,8 +15,11 @@ import java.util.function.Predicate;
 final class RangeGains {
     private RangeGains() {}
 
-    /** Returns the ranges that the node gains in the keyspaces that already existed, each with its sources. */
-    static List<Unfilled> find(RangeSources change) {
+    /**
+     * Returns the ranges that the node gains in the keyspaces that already existed, each with its sources.
+     * That includes the ranges that it had before, but has lost in between.
+     */
+    static List<Unfilled> find(RangeSources change, List<RangeLoss> losses) {
         var gains = new ArrayList<Unfilled>();
         for (var keyspace : change.entry().keyspaces()) {
             var old = change.before().schema().keyspace(keyspace.name());
@@ -24,8 +28,21 @@ final class RangeGains {
             }
             var oldStrategy = old.get().keyspace().replication();
             var ranges = gainedRanges(change, oldStrategy, keyspace.replication());
+            var lost = KeyspaceRanges.of(
+                    keyspace.name(), losses.stream().map(RangeLoss::ranges).toList());
+            if (!lost.isEmpty()) {
+                var current = RangeLoss.rangesOf(change.self(), change.view(), keyspace.replication());
+                var keptThroughout = TokenRange.difference(TokenRange.difference(current, ranges), lost);
+                var withRegained = TokenRange.difference(current, keptThroughout);
+                Probe.RANGE_REGAINED_UNNOTICED.reachIf(
+                        !TokenRange.difference(withRegained, ranges).isEmpty());
+                ranges = withRegained;
+            }
             var gained = new KeyspaceRanges(keyspace.name(), ranges);
-            if (checkGains(gained, change, oldStrategy, keyspace.replication())) {
+            Predicate<TokenRange> wasReplicated =
+                    range -> change.isReplica(change.oldView(), oldStrategy, range.right())
+                            && lost.stream().noneMatch(part -> part.contains(range.right()));
+            if (checkGains(gained, change, wasReplicated, keyspace.replication())) {
                 change.sourcesOfGainedRanges(gained).forEach(part -> gains.addAll(change.follow(part)));
             }
         }
@@ -39,8 +56,10 @@ final class RangeGains {
      * @return whether there are gained ranges, and all of them may be set aside
      */
     private static boolean checkGains(
-            KeyspaceRanges gained, RangeSources change, ReplicationStrategy oldStrategy, ReplicationStrategy strategy) {
-        Predicate<TokenRange> wasReplicated = range -> change.isReplica(change.oldView(), oldStrategy, range.right());
+            KeyspaceRanges gained,
+            RangeSources change,
+            Predicate<TokenRange> wasReplicated,
+            ReplicationStrategy strategy) {
         for (var pending : change.view().futureRangesOf(change.self(), strategy)) {
             boolean isSafe = wasReplicated.test(pending)
                     || gained.ranges().stream().anyMatch(range -> range.contains(pending.right()));

@@ -115,7 +115,7 @@ final class RegainedRanges {
         var entry = local.metadata().committed().orElse(null);
         if (entry != null) {
             var plannedEntry = entry.with(entry.topology().with(placement));
-            maybeSetAside(RangeGains.find(sourcesBetween(entry, plannedEntry)), plannedEntry);
+            maybeSetAside(RangeGains.find(sourcesBetween(entry, plannedEntry), List.of()), plannedEntry);
         }
     }
 
@@ -135,17 +135,19 @@ final class RegainedRanges {
      * records the lost ranges. Restoring comes afterwards, because it depends on which sources are left.
      */
     void onLearned(ClusterMetadata before, ClusterMetadata entry) {
+        retainedCopies.onLearned(before, entry);
         if (before.topology().epoch() == entry.topology().epoch()
                 || local.mode().hasLeft()) {
             return;
         }
         var change = sourcesBetween(before, entry);
-        var gains = RangeGains.find(change);
+        var losses = RangeLoss.find(change);
+        var gains = RangeGains.find(change, losses);
         maybeSetAside(gains, entry);
 
         var metadataBeforeUpdate = local.metadata();
         unfilled.update(change, gains);
-        retainedCopies.retainLosses(change);
+        retainedCopies.retainLosses(change, losses);
         for (var copy : local.metadata().retained()) {
             if (copy.isOrphaned()) {
                 unfilled.dropSources(copy.ranges(), any -> true);

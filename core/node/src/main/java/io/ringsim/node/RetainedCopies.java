@@ -3,8 +3,6 @@ package io.ringsim.node;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.ring.KeyspaceRanges;
-import io.ringsim.ring.TokenRange;
-import io.ringsim.runtime.Clock;
 import io.ringsim.schema.KeyspaceDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,18 +25,13 @@ final class RetainedCopies {
      *
      * <ul>
      *   <li>Ranges that the node loses without streaming, through a change of replication or a join without a bootstrap.
-     *       An operator who undoes that change must get the data back.
+     *       An operator who undoes that change must get the data back. That is safe, because the other replicas keep
+     *       their tombstones until a repair that begins {@code gc_grace_seconds} after such a change.
      *   <li>Orphaned ranges, whose replicas have all been lost, so that their new replicas start without data.
      * </ul>
      */
-    void retainLosses(RangeSources change) {
+    void retainLosses(RangeSources change, List<RangeLoss> losses) {
         var entry = change.entry();
-        boolean hasRingChanged =
-                change.before().topology().version() != entry.topology().version();
-        boolean wasStreamed = !change.view()
-                .futureRings()
-                .keySet()
-                .containsAll(change.oldView().futureRings().keySet());
         var retained = unexpiredCopies(entry);
         for (var keyspace : entry.keyspaces()) {
             var oldKeyspace = change.before()
@@ -47,18 +40,28 @@ final class RetainedCopies {
                     .map(KeyspaceDefinition::keyspace)
                     .orElse(keyspace);
             var orphaned = new KeyspaceRanges(keyspace.name(), change.orphanedRanges(oldKeyspace.replication()));
-            retained.add(new SavedMetadata.Retained(orphaned, nowSeconds(), /* isOrphaned= */ true));
-            boolean wasHandedOver = oldKeyspace.equals(keyspace) && wasStreamed;
-            if (hasRingChanged && !wasHandedOver) {
-                var lost = TokenRange.difference(
-                        oldKeyspace.replication().rangesOf(change.oldView().ring(), change.self()),
-                        keyspace.replication().rangesOf(change.view().ring(), change.self()));
-                retained.add(new SavedMetadata.Retained(
-                        new KeyspaceRanges(keyspace.name(), lost), nowSeconds(), /* isOrphaned= */ false));
+            retained.add(new SavedMetadata.Retained(orphaned, setup.nowSeconds(), /* isOrphaned= */ true));
+        }
+        for (var loss : losses) {
+            if (!loss.isStreamed()
+                    && !entry.history()
+                            .hasGcGraceChanged(
+                                    loss.ranges().keyspace(), loss.cause().epoch())) {
+                long sinceSeconds = Math.min(loss.cause().seconds(), setup.nowSeconds());
+                retained.add(new SavedMetadata.Retained(loss.ranges(), sinceSeconds, /* isOrphaned= */ false));
             }
         }
         retained.removeIf(copy -> copy.ranges().ranges().isEmpty());
         local.setMetadata(local.metadata().withRetained(retained));
+    }
+
+    /** Forgets the copies whose keyspace has another {@code gc_grace_seconds} now, under which their tombstones may be purged. */
+    void onLearned(ClusterMetadata before, ClusterMetadata entry) {
+        var retained = new ArrayList<>(local.metadata().retained());
+        if (retained.removeIf(copy -> !copy.isOrphaned()
+                && entry.history().hasGcGraceChanged(copy.ranges().keyspace(), before.epoch()))) {
+            local.setMetadata(local.metadata().withRetained(retained));
+        }
     }
 
     /** Returns the retained copies that are recent enough for a repair to deliver the tombstones that they lack. */
@@ -71,15 +74,11 @@ final class RetainedCopies {
     /** A copy expires after half of the shortest gc_grace in its keyspace, or if the clock has been set back. */
     private boolean isExpired(SavedMetadata.Retained copy, ClusterMetadata entry) {
         var tables = entry.schema().tables(copy.ranges().keyspace());
-        long ageSeconds = nowSeconds() - copy.sinceSeconds();
+        long ageSeconds = setup.nowSeconds() - copy.sinceSeconds();
         return tables.isEmpty()
                 || ageSeconds < 0
                 || tables.stream()
                         .anyMatch(table ->
                                 2 * ageSeconds >= table.metadata().gcGrace().toSeconds());
-    }
-
-    private long nowSeconds() {
-        return Clock.of(setup.context().getSystem()).instant().getEpochSecond();
     }
 }

@@ -56,8 +56,8 @@ final class RunningTask {
     }
 
     /** Returns the successor of {@code base} that contains this task's change. */
-    ClusterMetadata nextEntry(ClusterMetadata base) {
-        return task.change().apply(base).next(changeId);
+    ClusterMetadata nextEntry(ClusterMetadata base, long nowSeconds) {
+        return task.change().apply(base).next(base, changeId, nowSeconds);
     }
 
     /** Returns whether the history of the entry includes this task's change. */

@@ -127,7 +127,7 @@ public interface Operation {
     record RepairResponded(NodeId replica, int sequence, RepairResponse response) implements Command {}
 
     /** A replica's response to a request of a repair. */
-    sealed interface RepairResponse permits Trees, Synced, CorruptTables, RepairFailure {}
+    sealed interface RepairResponse permits Trees, Synced, CorruptTables, ReplicaState, RepairFailure {}
 
     /**
      * The result of a successful validation.
@@ -149,6 +149,10 @@ public interface Operation {
 
     /** The tables that the replica cannot read. */
     record CorruptTables(List<Maintenance.CorruptTable> tables) implements RepairResponse {}
+
+    /** The replica's clock, topology and purge bounds. */
+    @API(status = API.Status.INTERNAL)
+    record ReplicaState(Maintenance.RepairState state) implements RepairResponse {}
 
     /** Signals that a request failed on the replica. */
     record RepairFailure(Failure why) implements RepairResponse {}

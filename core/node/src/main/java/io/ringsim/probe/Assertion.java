@@ -28,7 +28,7 @@ public enum Assertion {
     MESSAGES_CARRY_EPOCH("topology", "Each message between a coordinator and a replica carries its sender's epoch"),
     GAINED_RANGES_ARE_SET_ASIDE("topology", "A node therefore sets aside whatever it has in a range"),
     DECOMMISSION_LEAVES_NO_HINTS("topology", "A node has no hints left when its decommission completes"),
-    HELD_RANGES_ARE_KEPT("topology", "A node never sets aside a range of which it is already a replica"),
+    HELD_RANGES_ARE_KEPT("topology", "A node never sets aside a range of which it has been a replica throughout"),
     CLEANUP_KEEPS_GAINED_RANGES("topology", "A node that is about to gain a range runs no cleanup"),
     SET_ASIDE_PRECEDES_CONFIRMATION("topology", "The node confirms the barrier afterwards"),
     REFUSED_CHANGE_NOT_IN_LOG("topology", "A refused change is not in the log"),
@@ -103,6 +103,7 @@ public enum Assertion {
             "The use of a size-only disk is the sum of its SSTables, copies, snapshots, incoming files and hints"),
     REFETCH_INTERSECTS_QUORUMS("storage", "The sources of each range intersect every quorum"),
     PURGE_AWAITS_GC_GRACE("storage", "A tombstone is purged only after gc_grace_seconds"),
+    RECORDED_REPAIR_HAD_ALL_REPLICAS("storage", "Only a repair with all replicas of a range is recorded"),
     PURGE_UNCOVERS_NOTHING("storage", "No memtable or other SSTable may hold data that it shadows"),
     PURGE_AWAITS_INCOMING_FILES("storage", "No tombstone is purged while a file of its table is arriving"),
     ;

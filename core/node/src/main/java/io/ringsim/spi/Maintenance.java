@@ -35,6 +35,8 @@ public interface Maintenance {
                     SetCompactionThroughput,
                     Refetch,
                     Validate,
+                    GetRepairState,
+                    RecordRepair,
                     GetSplitToken,
                     GetOpenResources {}
 
@@ -110,13 +112,44 @@ public interface Maintenance {
      *
      * @param ranges the ranges to validate; must not wrap around
      * @param tables the only tables to validate; empty for all
+     * @param gcBefore the time before which a table's tombstones are ignored, in seconds since the epoch. A table
+     *     without an entry ignores those that its reads omit
      */
-    record Validate(KeyspaceRanges ranges, List<TableId> tables, ActorRef<? super Validation> replyTo)
+    record Validate(
+            KeyspaceRanges ranges,
+            List<TableId> tables,
+            SortedMap<String, Long> gcBefore,
+            ActorRef<? super Validation> replyTo)
             implements Command {
         public Validate(KeyspaceRanges ranges, ActorRef<? super Validation> replyTo) {
-            this(ranges, List.of(), replyTo);
+            this(ranges, List.of(), Collections.emptySortedMap(), replyTo);
         }
     }
+
+    /** Requests what a repair of the ranges must know of this replica. Does not use the disk. */
+    record GetRepairState(KeyspaceRanges ranges, ActorRef<? super RepairState> replyTo) implements Command {}
+
+    /**
+     * The reply to {@link GetRepairState}. Times are in seconds since the epoch.
+     *
+     * @param topologyEpoch the last log entry that changed the topology, as far as the store knows
+     * @param hadUnstreamedLoss whether a node may have lost a range of the keyspace without streaming, and kept its copy
+     * @param gcBefore for the {@linkplain TableId#uniqueName unique name} of each table with rows, the time before which it may purge tombstones in all the ranges
+     */
+    record RepairState(
+            long nowSeconds, long topologyEpoch, boolean hadUnstreamedLoss, SortedMap<String, Long> gcBefore) {
+        /** The state of a store that has no tombstones. */
+        public static final RepairState WITHOUT_ROWS = new RepairState(0, 0, false, Collections.emptySortedMap());
+    }
+
+    /**
+     * Records that all replicas have completed a repair of the ranges, which releases the tombstones that are {@code
+     * gc_grace_seconds} older than its start. Replies once the record is durable.
+     *
+     * @param startSeconds the earliest time that a replica reported before the validation, in seconds since the epoch
+     */
+    record RecordRepair(KeyspaceRanges ranges, List<String> tables, long startSeconds, ActorRef<? super Result> replyTo)
+            implements Command {}
 
     /**
      * Takes a corrupt table through one phase of a <em>refetch</em>, which replaces all its SSTables with the data of the

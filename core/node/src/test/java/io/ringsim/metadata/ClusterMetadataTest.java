@@ -46,7 +46,7 @@ class ClusterMetadataTest {
                         .withDefinition(Definitions.keyspace("shop", 3))
                         .withDefinition(Definitions.table("shop", "t", "")))
                 .withDeparture(new NodeId("b-1"), RingTopology.Departure.Reason.REPLACED)
-                .next(7);
+                .next(entry, 7, /* nowSeconds= */ 1);
 
         new SampleValues(3)
                 .with(ClusterMetadata.class, () -> changed)

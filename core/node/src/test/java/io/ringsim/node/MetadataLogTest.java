@@ -133,13 +133,8 @@ class MetadataLogTest {
     }
 
     private static void commit(SmallRing ring, RingFormat format, List<String> nodes) {
-        var entry = ring.state("n1")
-                .record()
-                .metadata()
-                .committed()
-                .orElseThrow()
-                .with(format)
-                .next(1);
+        var base = ring.state("n1").record().metadata().committed().orElseThrow();
+        var entry = base.with(format).next(base, 1, /* nowSeconds= */ 1);
         nodes.forEach(node -> ring.network.send(
                 id("n1"), id(node), MetadataMessage.CHANNEL, new MetadataMessage.Commit(entry, false)));
         ring.runFor(LONG);

@@ -267,6 +267,10 @@ public final class FakeStore {
                                     disk.trees(validate.ranges().ranges())));
                     return Behaviors.same();
                 })
+                .onMessage(Maintenance.GetRepairState.class, get -> {
+                    get.replyTo().tell(Maintenance.RepairState.WITHOUT_ROWS);
+                    return Behaviors.same();
+                })
                 .onMessage(Maintenance.GetSplitToken.class, halve -> {
                     var range = halve.range();
                     var partitioner = Partitioner.of(range.right());

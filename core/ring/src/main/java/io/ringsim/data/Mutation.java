@@ -1,13 +1,19 @@
 package io.ringsim.data;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The changes to one partition key in one or more tables of a keyspace. Applied atomically. Immutable.
  *
  * @param updates the changes by table; not empty
+ * @param createdAtSeconds the time at which the client issued the write or, if it does not say, at which a coordinator received it, in seconds since the epoch, or
+ *     {@link #UNDATED}. It stays with the write in hints, batchlog entries and Paxos proposals, so that a replica can
+ *     reject a write that may be older than a purged tombstone
  */
-public record Mutation(Key key, List<Update> updates) {
+public record Mutation(Key key, List<Update> updates, long createdAtSeconds) {
+    /** The creation time of a mutation that no coordinator has received yet. */
+    public static final long UNDATED = 0;
     /**
      * The changes to one table.
      *
@@ -35,6 +41,21 @@ public record Mutation(Key key, List<Update> updates) {
                                 + update.partition().key() + " of " + update.table());
             }
         }
+    }
+
+    /**
+     * Creates a mutation that its coordinator will date.
+     *
+     * @param updates the changes by table; not empty
+     */
+    public Mutation(Key key, List<Update> updates) {
+        this(key, updates, UNDATED);
+    }
+
+    /** {@return a copy with the given creation time, or this mutation if it has one} */
+    @API(status = API.Status.INTERNAL)
+    public Mutation datedAt(long seconds) {
+        return createdAtSeconds == UNDATED ? new Mutation(key, updates, seconds) : this;
     }
 
     /**

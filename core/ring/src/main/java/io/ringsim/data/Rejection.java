@@ -61,6 +61,20 @@ public sealed interface Rejection {
     }
 
     /**
+     * The write arrived so late that the replica may have purged a tombstone that deletes it. Repeating the same write
+     * cannot succeed.
+     *
+     * @param ageSeconds the time since the write's coordinator received it, by the replica's clock
+     */
+    record WriteTooOld(TableId table, long ageSeconds) implements Rejection {
+        @Override
+        public String toString() {
+            return "the write is " + ageSeconds + " s old, which is too old for gc_grace_seconds of " + table
+                    + "; check the clocks of the nodes, or raise gc_grace_seconds";
+        }
+    }
+
+    /**
      * A reason that no node handles specially, such as a disk error.
      *
      * @param message the message for the client

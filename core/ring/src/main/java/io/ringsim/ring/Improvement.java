@@ -126,6 +126,13 @@ public enum Improvement {
      */
     KEEPS_TOMBSTONES_FOR_STREAMS,
     /**
+     * A tombstone is purged only if it is {@code gc_grace_seconds} older than the last repair with all replicas. A
+     * replica rejects a write that may be older than a purged tombstone.
+     *
+     * <p>A tombstone is purged after {@code gc_grace_seconds}, so a replica that has missed it brings the row back.
+     */
+    PURGES_AFTER_REPAIR,
+    /**
      * Paxos state is fsynced in every sync mode, and moves with its range.
      *
      * <p>Paxos v1 does neither.

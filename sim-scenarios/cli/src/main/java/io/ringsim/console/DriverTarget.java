@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -76,7 +77,8 @@ public final class DriverTarget implements Target {
                 }
             }
         }
-        return "cannot connect to " + address.getHostString() + ":" + address.getPort();
+        var note = address.getAddress() instanceof Inet6Address ? " (only IPv4 is supported)" : "";
+        return "cannot connect to " + address.getHostString() + ":" + address.getPort() + note;
     }
 
     private static List<Throwable> nodeErrors(AllNodesFailedException failure) {

@@ -13,6 +13,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.ringsim.data.TableId;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
@@ -201,6 +202,13 @@ final class PrometheusExporter {
                 "tables_quarantined",
                 "Tables that are unavailable because a file is corrupt",
                 store -> store.quarantined().size());
+        var unrepaired = new TreeMap<TableId, Long>();
+        hostMetrics.unrepaired().forEach((table, time) -> unrepaired.put(table, time.toSeconds()));
+        addGauges(
+                "table_unrepaired_seconds",
+                "Time for which each table has had no complete repair",
+                "table",
+                unrepaired);
     }
 
     private void addStreams() {

@@ -1,16 +1,19 @@
 package io.ringsim.server;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
 import io.ringsim.host.LiveRing;
 import io.ringsim.report.Json;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.spi.RangeStreamer.Direction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ public enum StatusPage {
                     .collect(Collectors.groupingBy(
                             line -> line.endpoint().location().datacenter(), TreeMap::new, Collectors.toList()));
             datacenters.forEach((datacenter, lines) -> text.append(formatDatacenter(datacenter, lines)));
+            text.append(formatUnrepaired(ring.host().metrics().unrepaired()));
             problems(ring).forEach(problem -> text.append(problem).append('\n'));
             return text.toString();
         }
@@ -40,7 +44,7 @@ public enum StatusPage {
                     long load,
                     int tokens,
                     double owns) {}
-            record Page(String schema, List<Row> nodes, List<String> problems) {}
+            record Page(String schema, List<Row> nodes, Map<String, Long> unrepairedSeconds, List<String> problems) {}
             var rows = ring.lines().stream()
                     .map(line -> new Row(
                             line.node(),
@@ -51,7 +55,12 @@ public enum StatusPage {
                             line.endpoint().load(),
                             line.endpoint().tokens().size(),
                             line.owns()));
-            return Json.pretty(new Page("ringsim/live-status/1", rows.toList(), problems(ring)));
+            var unrepaired = new TreeMap<String, Long>();
+            ring.host()
+                    .metrics()
+                    .unrepaired()
+                    .forEach((table, time) -> unrepaired.put(table.toString(), time.toSeconds()));
+            return Json.pretty(new Page("ringsim/live-status/1", rows.toList(), unrepaired, problems(ring)));
         }
     },
     RING {
@@ -232,6 +241,15 @@ public enum StatusPage {
                     endpoint.location().rack()));
         }
         return text.toString();
+    }
+
+    /** Names the table that has gone longest without a repair. The importer skips a note, as it does in nodetool's output. */
+    private static String formatUnrepaired(SortedMap<TableId, Duration> unrepaired) {
+        return unrepaired.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(longest -> "\nNote: the longest time without a complete repair is "
+                        + Amounts.duration(longest.getValue()) + " (" + longest.getKey() + ")\n")
+                .orElse("");
     }
 
     private static String formatMetadata(MetadataSummary metadata) {

@@ -290,6 +290,7 @@ public final class StorageConfHost {
                 .withCleanupThreshold(CLEANUP_THRESHOLD)
                 .withCommitLog(engine.commitLog().withSegmentSize(conf.segmentSize()))
                 .withStreamEntireSSTables(false)
+                .withPurgesAfterRepair(false)
                 .withLimits(new ResourceLimits(
                         conf.integer(CONCURRENT_READS),
                         conf.integer(CONCURRENT_WRITES),

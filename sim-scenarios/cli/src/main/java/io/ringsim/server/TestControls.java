@@ -31,7 +31,6 @@ final class TestControls {
             "rebuild",
             "stream-ranges",
             "flush",
-            "compact",
             "snapshot",
             "snapshots",
             "clear-snapshot",
@@ -63,7 +62,7 @@ final class TestControls {
 
     /** Returns whether {@link HostControls}, rather than this class, handles a request to an embedded ring. */
     static boolean isForHost(String name, Map<String, String> arguments) {
-        // Without a node, flush and compact are test operations on the whole ring.
+        // Without a node, flush is a test operation on the whole ring.
         boolean isRingWide =
                 !arguments.containsKey("node") && TestOperation.fromName(name).isPresent();
         return HOST_OPERATIONS.contains(name) && !isRingWide;
@@ -114,7 +113,7 @@ final class TestControls {
             case CLEAR_REQUESTS -> ring.statements().clearRecorded();
             case TRUNCATE_ALL -> ring.truncateAll();
             case FLUSH -> ring.flush();
-            case COMPACT -> ring.compact();
+            case COMPACT -> compact();
             case CLOCK -> advanceAndReportClock();
         }
     }
@@ -122,6 +121,14 @@ final class TestControls {
     private void startNodes() throws IOException {
         for (int node : parseNodes()) {
             ring.restart(node);
+        }
+    }
+
+    private void compact() {
+        if (arguments.containsKey("node")) {
+            ring.compact(parseNodes());
+        } else {
+            ring.compact();
         }
     }
 

@@ -32,12 +32,15 @@ class RealProgramsTest {
                 input_series:
                   - { series: 'ringsim_certificate_expiry_timestamp_seconds{section="cql-tls"}', values: 2595600x3 }
                   - { series: 'ringsim_certificate_expiry_timestamp_seconds{section="admin.tls"}', values: 9000000x3 }
+                  - { series: 'ringsim_table_unrepaired_seconds{table="shop.orders"}', values: 254000+3600x3 }
+                  - { series: 'ringsim_table_unrepaired_seconds{table="shop.notes"}', values: 86400+3600x3 }
                 promql_expr_test:
                   - { expr: ALERTS, eval_time: 0h, exp_samples: [] }
                   - expr: count by (alertname, section) (ALERTS{alertstate="firing"})
                     eval_time: 2h
                     exp_samples:
                       - { labels: '{alertname="RingSimCertificateExpiring", section="cql-tls"}', value: 1 }
+                      - { labels: '{alertname="RingSimRepairOverdue"}', value: 1 }
             """);
 
         assertThat(promtool.run(folder, "check", "config", "prometheus.yaml")).contains("rules found");

@@ -6,11 +6,14 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.ringsim.cli.BadFile;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.storage.sstable.Component;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,6 +22,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -205,7 +211,7 @@ class SnapshotRestoreTest {
         var bytes = Files.readAllBytes(data);
         bytes[bytes.length / 2] ^= 1;
         Files.write(data, bytes);
-        assertThat(ring.admin(load).err()).contains("failed: a-1: " + data, "move " + backup.resolve("a-1") + " away");
+        assertThat(ring.admin(load).err()).contains("refused: a-1: " + data, "move " + backup.resolve("a-1") + " away");
         Files.delete(data);
         assertThat(ring.admin(load).err()).contains(data + " at offset 0: the file is missing", "merge its parts");
         Files.delete(backup.resolve("a-1/snapshot-manifest"));
@@ -251,6 +257,48 @@ class SnapshotRestoreTest {
         ring.execute("DROP TABLE shop.notes");
         ring.completes(load + "/older");
         assertThat(ring.ids("SELECT v FROM shop.notes")).containsExactly(7);
+    }
+
+    @Tag("full")
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Test
+    void aBackupWithAnOversizedSpecialOrLoopingFileIsRefusedAndCreatesNoTable()
+            throws IOException, InterruptedException {
+        var ring = start("a", 1, 1);
+        ring.execute("CREATE TABLE shop.notes (id int PRIMARY KEY)");
+        ring.execute("INSERT INTO shop.notes (id) VALUES (1)");
+        ring.completes("snapshot --tag monday");
+        ring.execute("DROP TABLE shop.notes");
+        var backup = Files.createDirectory(folder.resolve("backup"));
+        var snapshot = Files.move(folder.resolve("a/a-1/snapshots/monday"), backup.resolve("monday"));
+        var load = "load-snapshot --tag monday --directory " + backup;
+        var files = new ArrayList<>(List.of(snapshot.resolve("snapshot-manifest")));
+        for (var component : Component.values()) {
+            files.add(snapshot.resolve("shop/notes/rs-1-big-" + component.suffix()));
+        }
+
+        for (var file : files) {
+            var intact = Files.move(file, folder.resolve("intact"));
+            for (var bad : BadFile.values()) {
+                bad.create(file);
+                assertThat(ring.admin(load).err()).as(bad.name()).contains("refused: a-1: " + file);
+                Files.delete(file);
+            }
+            Files.move(intact, file);
+        }
+        for (var target : List.of(backup, folder, folder.getRoot())) {
+            var loop = Files.createSymbolicLink(backup.resolve("loop"), target);
+            assertThat(ring.admin(load).err()).contains("refused: a-1: " + loop + " ");
+            Files.delete(loop);
+        }
+        assertThat(ring.execute(
+                        "SELECT * FROM system_schema.tables WHERE keyspace_name = 'shop' AND table_name = 'notes'"))
+                .isEmpty();
+
+        Files.createSymbolicLink(backup.resolve("latest"), snapshot); // a second path is no loop
+        ring.completes(load);
+        assertThat(ring.ids("SELECT id FROM shop.notes")).containsExactly(1);
     }
 
     private Ring start(String name, int nodes, int replicas) throws IOException {

@@ -51,6 +51,9 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
      */
     record HandOver(CompletableFuture<Done> done, Duration timeout) implements Command {}
 
+    /** Starts the scheduled repairs, of which the first is due after the delay. */
+    record ScheduleRepairs(RepairSchedule schedule, Duration firstDelay) implements Command {}
+
     private record Inspected(Node.State state) implements Command {}
 
     private record OperationEnded(Operation.Outcome outcome) implements Command {}
@@ -77,7 +80,6 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final ActorRef<RingHost.Command> host;
-    private final RepairSchedule repairs;
     private final ClusterObserver observer;
     private final Clock clock;
     private final Set<FollowStep> completedSteps = new LinkedHashSet<>();
@@ -91,38 +93,32 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
 
     private Duration handOverStart = Duration.ZERO;
     private Duration pausedUntil = Duration.ZERO;
-    private Instant nextRepair;
+    private RepairSchedule repairs = RepairSchedule.DAILY;
+    private Instant nextRepair = Instant.MAX;
 
     /** The lines that are not logged again until a step completes. */
     private final Set<String> loggedLines = new LinkedHashSet<>();
 
-    static Behavior<Command> create(
-            ActorRef<RingHost.Command> host, String name, RepairSchedule repairs, ClusterObserver observer) {
+    static Behavior<Command> create(ActorRef<RingHost.Command> host, ClusterObserver observer) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Signal.TICK, TICK);
-            return new ClusterFollower(context, host, name, repairs, observer);
+            return new ClusterFollower(context, host, observer);
         }));
     }
 
-    private ClusterFollower(
-            ActorContext<Command> context,
-            ActorRef<RingHost.Command> host,
-            String name,
-            RepairSchedule repairs,
-            ClusterObserver observer) {
+    private ClusterFollower(ActorContext<Command> context, ActorRef<RingHost.Command> host, ClusterObserver observer) {
         super(context);
         context.setLoggerName(RingHost.class);
         this.host = host;
-        this.repairs = repairs;
         this.observer = observer;
         this.clock = Clock.of(context.getSystem());
-        this.nextRepair = clock.instant().plus(repairs.firstDelay(name, clock.instant()));
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Observed.class, this::onObserved)
+                .onMessage(ScheduleRepairs.class, this::onScheduleRepairs)
                 .onMessage(NodeStopped.class, this::onNodeStopped)
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessageEquals(Signal.TICK, this::requestState)
@@ -142,6 +138,12 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
             state = observed.state();
         }
         observer.observe(observed.state());
+        return this;
+    }
+
+    private Behavior<Command> onScheduleRepairs(ScheduleRepairs command) {
+        repairs = command.schedule();
+        nextRepair = clock.instant().plus(command.firstDelay());
         return this;
     }
 

@@ -2,7 +2,6 @@ package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
 import io.ringsim.host.follow.Following;
-import io.ringsim.host.follow.RepairSchedule;
 import java.util.Optional;
 
 /** The keys of {@code ringsim.host} for a ring that follows its cluster. */
@@ -15,9 +14,6 @@ final class FollowKeys {
         return Following.Volumes.of(keys)
                 .filter(any -> HostLinks.hasArtery(system))
                 .map(volumes -> new Following(
-                        volumes,
-                        keys.getDuration("remove-after"),
-                        keys.getDuration("successor-timeout"),
-                        RepairSchedule.of(keys).orElse(RepairSchedule.DAILY)));
+                        volumes, keys.getDuration("remove-after"), keys.getDuration("successor-timeout")));
     }
 }

@@ -57,6 +57,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -146,6 +147,9 @@ final class HostActor extends AbstractBehavior<Command> {
     /** The nodes that were removed from a ring that follows its cluster. Each stops, and then starts as a new node. */
     private final Set<NodeId> restartingAsNew = new TreeSet<>();
 
+    /** The nodes whose repairs are scheduled. */
+    private final Set<NodeId> repairingNodes = new TreeSet<>();
+
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
     private final PendingReplies replies = new PendingReplies();
@@ -197,9 +201,8 @@ final class HostActor extends AbstractBehavior<Command> {
                 ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
                 "readiness");
         this.following = supervisor.flatMap(any -> FollowKeys.read(system));
-        this.follower = following.map(rules -> context.spawn(
-                ClusterFollower.create(context.getSelf(), settings.name(), rules.repairs(), createObserver(rules)),
-                "follower"));
+        this.follower = following.map(
+                rules -> context.spawn(ClusterFollower.create(context.getSelf(), createObserver(rules)), "follower"));
         this.schemaFile = spawnSchemaFileUpdater(context, settings);
         this.cqlPorts = new CqlPorts(context, settings, parts, layer, nodes, wiring);
 
@@ -380,19 +383,22 @@ final class HostActor extends AbstractBehavior<Command> {
         var self = getContext().getSelf();
         var directoryCheck = directories.periodicCheckBehavior(refusal -> self.tell(new DirectoriesChecked(refusal)));
         getContext().spawn(directoryCheck, "directories", BlockingIo.DISPATCHER);
-        startup.nodes().forEach(this::maybeScheduleRepairs);
     }
 
-    /** Spawns a node's repair scheduler, unless no repairs are configured or the follower runs them. */
+    /** Starts the scheduled repairs of a node that has become NORMAL for the first time, unless they are off. */
     private void maybeScheduleRepairs(NodeId node) {
-        var config = getContext().getSystem().settings().config();
-        if (follower.isPresent() || !config.hasPath(HostKeys.ROOT)) {
+        var context = getContext();
+        var keys = context.getSystem().settings().config().getConfig(HostKeys.ROOT);
+        var schedule = RepairSchedule.of(keys, settings.tuning().engine().purgesAfterRepair());
+        if (schedule.isEmpty() || !repairingNodes.add(node)) {
             return;
         }
-        RepairSchedule.of(config.getConfig(HostKeys.ROOT))
-                .ifPresent(schedule -> getContext()
-                        .spawnAnonymous(
-                                RepairScheduler.create(schedule, getContext().getSelf(), node)));
+        var unrepaired = wiring.unrepairedTimes(node).values().stream().max(Comparator.naturalOrder());
+        var now = Clock.of(context.getSystem()).instant();
+        var delay = schedule.get().firstDelay(node.value(), now, unrepaired.orElse(Duration.ZERO));
+        follower.ifPresentOrElse(
+                actor -> actor.tell(new ClusterFollower.ScheduleRepairs(schedule.get(), delay)),
+                () -> context.spawnAnonymous(RepairScheduler.create(schedule.get(), delay, context.getSelf(), node)));
     }
 
     /** Handles the result of the periodic check of the data directories. The refusal is empty if they are usable. */
@@ -419,6 +425,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 launcher.flushAndStop(node);
             }
             if (state.mode() == Mode.NORMAL) {
+                maybeScheduleRepairs(node);
                 schemaFile.ifPresent(
                         updater -> updater.tell(new SchemaFileUpdater.Observed(actor.get(), state.schema())));
             }
@@ -531,7 +538,6 @@ final class HostActor extends AbstractBehavior<Command> {
                 return refuse(replyTo, "cannot write to the data directory: " + failed.getMessage());
             }
             nodes.add(node);
-            maybeScheduleRepairs(node);
             launcher.start(node);
         } else if (nodes.canRetryAddition(node)) {
             nodes.setProblem(node, Optional.empty());

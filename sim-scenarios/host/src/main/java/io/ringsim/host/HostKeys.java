@@ -72,12 +72,7 @@ public final class HostKeys {
 
     /** The keys that apply to a whole actor system, so that the settings of one host cannot override them. */
     private static final List<String> SYSTEM_KEYS = List.of(
-            "request-timeout",
-            "follow-cluster",
-            "remove-after",
-            "successor-timeout",
-            IN_MEMORY,
-            RepairSchedule.KEY);
+            "request-timeout", "follow-cluster", "remove-after", "successor-timeout", IN_MEMORY, RepairSchedule.KEY);
 
     private enum Severity {
         WARNING,
@@ -367,7 +362,10 @@ public final class HostKeys {
     private boolean rejectIpv6(String key, String address) {
         boolean isIpv6 = address.matches("\\[?[0-9a-fA-F]*:[0-9a-fA-F]*:.*");
         if (isIpv6) {
-            reportInvalid(key, "'" + address + "' is an IPv6 address, but only IPv4 is supported", "use an IPv4 address or a DNS name");
+            reportInvalid(
+                    key,
+                    "'" + address + "' is an IPv6 address, but only IPv4 is supported",
+                    "use an IPv4 address or a DNS name");
         }
         return isIpv6;
     }
@@ -397,8 +395,12 @@ public final class HostKeys {
     public HostSettings settings() {
         checkKeys(ROOT, keys.root(), DEFAULTS.root());
         checkMode();
-        Stream.of("listen-address", "bind-address", "admin.address").forEach(key -> rejectIpv6(key, text(key)));
-        read(RepairSchedule.KEY, Optional.empty(), RepairSchedule::of, "use a duration of 1s or more, such as 1d");
+        rejectIpv6("listen-address", text("listen-address"));
+        read(
+                RepairSchedule.KEY,
+                Optional.empty(),
+                config -> RepairSchedule.of(config, /* isDailyByDefault= */ true),
+                "use off, or a duration of 1s or more, such as 1d");
         var host = hostName();
         var location = new Location(text("datacenter"), text("rack"));
         var ring = new RingKeys(this).read();

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.system.DescribeExecution;
+import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.metrics.HostMetrics;
@@ -36,6 +37,7 @@ import io.ringsim.streaming.SessionMessage;
 import io.ringsim.streaming.Streamer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,11 +63,7 @@ final class HostWiring implements Subsystems {
     private final Network network;
     private final RingChangeLog changeLog;
 
-    HostWiring(
-            HostSettings settings,
-            HostParts parts,
-            ClusterLayer layer,
-            HostLinks links) {
+    HostWiring(HostSettings settings, HostParts parts, ClusterLayer layer, HostLinks links) {
         this.settings = settings;
         this.parts = parts;
         this.layer = layer;
@@ -222,13 +220,36 @@ final class HostWiring implements Subsystems {
 
     HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients) {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
-        engines.forEach((node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics())));
+        engines.forEach(
+                (node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics(), unrepairedTimes(node))));
         return new HostMetrics(
                 metrics,
                 streams,
                 layer.downNodes(),
                 clients,
                 links.remote().map(HostNetwork::peers).orElseGet(List::of));
+    }
+
+    /** Returns {@link HostMetrics.Store#unrepaired} of a node, which is empty if the node is not running. */
+    SortedMap<TableId, Duration> unrepairedTimes(NodeId node) {
+        var times = new TreeMap<TableId, Duration>();
+        var engine = engines.get(node);
+        var stateSupplier = states.get(node);
+        if (engine == null || stateSupplier == null) {
+            return times;
+        }
+        var state = stateSupplier.get();
+        for (var keyspace : state.keyspaces()) {
+            var ranges = keyspace.replication().rangesOf(state.ring(), node);
+            for (var table : engine.tables().inKeyspace(keyspace.name())) {
+                table.purgeBounds()
+                        .unrepairedSinceSeconds(ranges)
+                        .ifPresent(since -> times.put(
+                                table.table().id().withoutIncarnation(),
+                                Duration.ofSeconds(Math.max(0, engine.nowSeconds() - since))));
+            }
+        }
+        return times;
     }
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */

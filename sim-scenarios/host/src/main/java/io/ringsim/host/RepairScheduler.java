@@ -9,7 +9,9 @@ import io.ringsim.data.Amounts;
 import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,10 +24,19 @@ final class RepairScheduler {
         static final Event DUE = new Event(Optional.empty());
     }
 
+    /** The longest delay of one timer. Akka rejects a delay of more than 2^31 of its ticks. */
+    private static final Duration TIMER_MAX = Duration.ofDays(1);
+
     private final ActorContext<Event> context;
     private final TimerScheduler<Event> timers;
     private final RepairSchedule schedule;
     private final NodeId node;
+
+    /** The part of the delay that remains when the timer fires. */
+    private Duration remainingDelay = Duration.ZERO;
+
+    /** The reason of the last failure, which is not logged twice in a row. */
+    private String lastReason = "";
 
     private RepairScheduler(
             ActorContext<Event> context, TimerScheduler<Event> timers, RepairSchedule schedule, NodeId node) {
@@ -35,44 +46,47 @@ final class RepairScheduler {
         this.node = node;
     }
 
-    static Behavior<?> create(RepairSchedule schedule, ActorRef<RingHost.Command> host, NodeId node) {
-        return Behaviors.<Event>setup(context ->
-                Behaviors.withTimers(timers -> new RepairScheduler(context, timers, schedule, node).start(host)));
+    static Behavior<?> create(
+            RepairSchedule schedule, Duration firstDelay, ActorRef<RingHost.Command> host, NodeId node) {
+        return Behaviors.<Event>setup(context -> Behaviors.withTimers(
+                timers -> new RepairScheduler(context, timers, schedule, node).start(firstDelay, host)));
     }
 
-    private Behavior<Event> start(ActorRef<RingHost.Command> host) {
+    private Behavior<Event> start(Duration firstDelay, ActorRef<RingHost.Command> host) {
         context.setLoggerName(RingHost.class);
-        var now = Clock.of(context.getSystem()).instant();
-        timers.startSingleTimer(Event.DUE, schedule.firstDelay(node.value(), now));
+        awaitNextRepair(firstDelay);
 
         var replyTo = context.messageAdapter(Operation.Outcome.class, outcome -> new Event(Optional.of(outcome)));
         return Behaviors.receiveMessage(
                 event -> event.outcome().map(this::onEnded).orElseGet(() -> onDue(host, replyTo)));
     }
 
+    private void awaitNextRepair(Duration delay) {
+        var timerDelay = Collections.min(List.of(delay, TIMER_MAX));
+        remainingDelay = delay.minus(timerDelay);
+        timers.startSingleTimer(Event.DUE, timerDelay);
+    }
+
     private Behavior<Event> onDue(ActorRef<RingHost.Command> host, ActorRef<Operation.Outcome> replyTo) {
-        host.tell(new HostActor.ScheduledRepair(new RingHost.Operate(RepairSchedule.request(node), replyTo)));
+        if (remainingDelay.isZero()) {
+            host.tell(new HostActor.ScheduledRepair(new RingHost.Operate(RepairSchedule.request(node), replyTo)));
+        } else {
+            awaitNextRepair(remainingDelay);
+        }
         return Behaviors.same();
     }
 
     private Behavior<Event> onEnded(Operation.Outcome outcome) {
         var delay = schedule.delayAfter(outcome);
         var log = context.getLog();
-        if (!(outcome instanceof Operation.Completed completed)) {
-            log.warn(
-                    "the scheduled repair of {} is repeated in {}: {}",
-                    node,
-                    Amounts.duration(delay),
-                    outcome.reason());
-        } else if (completed.missing().isEmpty()) {
+        if (outcome instanceof Operation.Completed) {
+            lastReason = "";
             log.info("the scheduled repair of {} has completed", node);
-        } else {
-            log.warn(
-                    "the scheduled repair of {} is incomplete: {}",
-                    node,
-                    completed.missing().get(0));
+        } else if (!outcome.reason().equals(lastReason)) {
+            lastReason = outcome.reason();
+            log.warn("the scheduled repair of {} is repeated in {}: {}", node, Amounts.duration(delay), lastReason);
         }
-        timers.startSingleTimer(Event.DUE, delay);
+        awaitNextRepair(delay);
         return Behaviors.same();
     }
 }

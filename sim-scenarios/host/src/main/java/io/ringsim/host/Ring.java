@@ -9,6 +9,7 @@ import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
+import com.typesafe.config.Config;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.server.TimestampGenerator;
@@ -17,7 +18,6 @@ import io.ringsim.data.TableId;
 import io.ringsim.host.GatewayMessage.Call;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.ring.RingEvent;
-import io.ringsim.spi.SerializationCheck;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -78,8 +78,8 @@ public final class Ring implements Extension {
 
     private Ring(ActorSystem<?> system) {
         HostLinks.requireLocalOrCluster(system);
+        requireLocalMessagesAllowed(system.settings().config());
         this.system = system;
-        SerializationCheck.exemptRingSim(system);
         this.writeOrder = new WriteOrder(system.executionContext());
         this.timestamps = new TimestampGenerator(system, "extension");
         var timeout = system.settings().config().getDuration("ringsim.host.request-timeout");
@@ -89,9 +89,23 @@ public final class Ring implements Extension {
     }
 
     /**
+     * Rejects a system that would serialize RingSim's local messages. Its {@code reference.conf} cannot exempt them,
+     * because Akka's list replaces that entry whenever Akka comes first on the class path.
+     */
+    private static void requireLocalMessagesAllowed(Config config) {
+        var key = "akka.actor.no-serialization-verification-needed-class-prefix";
+        if (config.getBoolean("akka.actor.serialize-messages")
+                && config.getStringList(key).stream().noneMatch("io.ringsim."::startsWith)) {
+            throw new IllegalStateException("akka.actor.serialize-messages is on, but the local messages of a ring are"
+                    + " not serializable; add to the configuration: " + key + " += \"io.ringsim.\"");
+        }
+    }
+
+    /**
      * {@return the extension of an actor system}
      *
-     * @throws IllegalStateException if the system has remoting, but is no Akka cluster on Artery
+     * @throws IllegalStateException if the system has remoting, but is no Akka cluster on Artery; or if it sets {@code
+     *     akka.actor.serialize-messages} without exempting the classes of {@code io.ringsim}
      */
     public static Ring get(ActorSystem<?> system) {
         return ID.apply(system);

@@ -1,6 +1,5 @@
 package io.ringsim.host;
 
-import java.lang.reflect.Modifier;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -24,6 +23,7 @@ import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
 import io.ringsim.streaming.SessionMessage;
+import java.lang.reflect.Modifier;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;

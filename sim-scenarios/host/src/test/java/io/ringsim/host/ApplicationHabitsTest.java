@@ -4,6 +4,7 @@ import static io.ringsim.client.ConsistencyLevel.ALL;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static io.ringsim.host.Members.orders;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
@@ -109,12 +110,24 @@ class ApplicationHabitsTest {
 
     @Tag("full")
     @Test
-    void theRingRunsWithSerializeMessages() {
-        var all = members.hosts(
-                3, Members.CLUSTER + "akka.actor { serialize-messages = on, allow-java-serialization = off }");
+    void theRingRunsWithSerializeMessagesIfItsClassesAreExempt() {
+        var settings = Members.CLUSTER + """
+            akka.actor { serialize-messages = on, allow-java-serialization = off }
+            akka.actor.no-serialization-verification-needed-class-prefix += "io.ringsim."
+            """;
+        var all = members.hosts(3, settings);
 
         members.await(orders(all.get(0)).put("alice", "tea", ALL));
-        members.hosts(1, Members.CLUSTER + "akka.actor { serialize-messages = on, allow-java-serialization = off }");
+        members.hosts(1, settings);
+    }
+
+    @Test
+    void serializeMessagesWithoutTheExemptionIsAnErrorThatNamesTheSetting() {
+        var member = members.start("akka.actor.serialize-messages = on");
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Ring.get(member))
+                .withMessageContaining("akka.actor.no-serialization-verification-needed-class-prefix");
     }
 
     @Test

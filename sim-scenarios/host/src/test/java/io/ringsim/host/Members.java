@@ -62,7 +62,8 @@ final class Members implements AutoCloseable {
                 "shop",
                 Behaviors.<Void>empty(),
                 ConfigFactory.parseString(SHOP + "ringsim.host.ring-delay = 10s\n" + configuration)
-                        .withFallback(ConfigFactory.load()));
+                        .withFallback(ConfigFactory.load())
+                        .resolve());
     }
 
     static Table<String, String> orders(ActorSystem<?> member) {

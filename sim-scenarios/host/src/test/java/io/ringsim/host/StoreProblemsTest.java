@@ -50,7 +50,8 @@ class StoreProblemsTest {
                 1,
                 Optional.of("no space left"),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                new TreeMap<>());
         return StoreProblems.of(new TreeMap<>(Map.of(NODE, store)), SETTINGS, disks)
                 .describe(NODE);
     }

@@ -380,7 +380,11 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         startedRing().nodes.flush();
     }
 
-    /** Flushes and compacts all running nodes, which purges tombstones older than {@code gc_grace_seconds}. Blocks until done. */
+    /**
+     * Repairs the ring, and then flushes and compacts all running nodes, which purges tombstones older than
+     * {@code gc_grace_seconds}. Blocks until done. While a node is down, partitioned, paused or slow, the repair may not
+     * run, and tombstones are then kept.
+     */
     public void compact() {
         startedRing().nodes.compact();
     }

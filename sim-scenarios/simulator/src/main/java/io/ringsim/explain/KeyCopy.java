@@ -183,8 +183,8 @@ final class KeyCopy {
         private void addCrashLosses(Duration crash, StoredValues vanished, boolean hasReappeared) {
             var unsyncedUpdates = stored.merge(
                     unsyncedWrites.stream().map(UnsyncedWrite::update).toList());
-            var unsyncedValues = StoredValues.of(
-                    Partition.of(hasReappeared ? unsyncedUpdates : unsyncedUpdates.purge(store.readPurge())));
+            var unsyncedValues = StoredValues.of(Partition.of(
+                    hasReappeared ? unsyncedUpdates : unsyncedUpdates.purge(store.readPurge(unsyncedUpdates.key()))));
             var durable = vanished.without(unsyncedValues);
             var notSynced = vanished.without(durable);
             if (!notSynced.isEmpty()) {
@@ -372,7 +372,7 @@ final class KeyCopy {
         private void addRead(Partition result, boolean isRange) {
             var returnedValues = StoredValues.of(result);
             var readableValues =
-                    StoredValues.of(Partition.of(stored.merge(stored.versions()).purge(store.readPurge())));
+                    StoredValues.of(Partition.of(stored.merge(stored.versions()).purge(store.readPurge(result.key()))));
             var details = new ArrayList<String>();
             boolean omitsTombstone = !heldValues
                     .visibleTombstones()

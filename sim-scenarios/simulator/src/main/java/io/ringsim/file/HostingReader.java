@@ -42,8 +42,7 @@ final class HostingReader {
     private static final int FORMER_REPLICATION_FACTOR = 3;
 
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
-    private static final List<String> HOST_KEYS =
-            List.of("bootstrap-retry", "cluster-name", "repair-interval");
+    private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name", "repair-interval");
 
     /**
      * Matches the settings that need not exist in the default configuration: those in Akka's sections with user-defined

@@ -146,9 +146,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Returns the store of a starting node, whose host has its own writer options and reads the engine's metrics. */
     public Behavior<LocalStore.Command> createStore(
-            StartupLog log,
-            SSTableWriter.Options writerOptions,
-            Consumer<StorageEngine> hostListener) {
+            StartupLog log, SSTableWriter.Options writerOptions, Consumer<StorageEngine> hostListener) {
         var mounted = disk;
         isMounted = true;
         mounted.shareWith(sized.disk()::usedBytes);

@@ -458,8 +458,7 @@ public final class SimulatedHost implements HostDisks {
 
         @Override
         public Behavior<LocalStore.Command> store(NodeId node, Storage.Setup setup, StartupLog log) {
-            return ring.node(node)
-                    .attachStore(diskOf(node).createStore(log, setup.writing(), setup.opened()));
+            return ring.node(node).attachStore(diskOf(node).createStore(log, setup.writing(), setup.opened()));
         }
 
         @Override

@@ -44,6 +44,8 @@ final class FollowUps {
 
     private String repairReason = "";
     private final List<TrackedOperation> operationsWithGaps = new ArrayList<>();
+    /** Whether hints can expire in this run, so that the final repairs must include all keyspaces. */
+    private boolean awaitsExpiredHints;
 
     FollowUps(RunningRing ring) {
         this.ring = ring;
@@ -70,6 +72,11 @@ final class FollowUps {
                     + (isInterruptedRemoval ? "the interrupted " : "") + operation + " may not have streamed";
             operationsWithGaps.add(operation);
         }
+        if (operation.hasRequestType(Repair.class) && !awaitsExpiredHints && hasOutlastedGcGrace()) {
+            awaitsExpiredHints = true;
+            lastStepWithGaps = Optional.of(step);
+            repairReason = "a repair with retry makes up for the hints that expire after gc_grace";
+        }
         return missing.stream()
                 .map(MissingData::replica)
                 .distinct()
@@ -78,6 +85,11 @@ final class FollowUps {
                         new Repair(replica, RepairOptions.ALL),
                         "the retried " + operation + " reported missing data"))
                 .toList();
+    }
+
+    private boolean hasOutlastedGcGrace() {
+        return ring.design().rowTables().stream()
+                .anyMatch(table -> table.gcGrace().compareTo(ring.now()) < 0);
     }
 
     /**
@@ -125,7 +137,8 @@ final class FollowUps {
         var keyspaces = ring.design().keyspaces().stream().map(Keyspace::name).toList();
         // A repair of the other keyspaces would hide their losses from the checks.
         var affected = keyspaces.stream()
-                .filter(name -> operationsWithGaps.stream().anyMatch(operation -> operation.affectsKeyspace(name)))
+                .filter(name -> awaitsExpiredHints
+                        || operationsWithGaps.stream().anyMatch(operation -> operation.affectsKeyspace(name)))
                 .toList();
         var keyspaceFilter = affected.equals(keyspaces) ? new String[0] : affected.toArray(String[]::new);
         var steps = lastStepWithGaps.stream()

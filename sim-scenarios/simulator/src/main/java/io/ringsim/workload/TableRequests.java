@@ -113,7 +113,8 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     }
 
     private Mutation mutation(Write write, long nowSeconds) {
-        return Mutation.of(table, partitionUpdate(keys.get(write.key()), write.version(), nowSeconds));
+        return Mutation.of(table, partitionUpdate(keys.get(write.key()), write.version(), nowSeconds))
+                .datedAt(nowSeconds);
     }
 
     private Node.Command readCommand(WorkloadRequest.Read read, ActorRef<RequestListener.Outcome> replyTo) {

@@ -80,6 +80,12 @@ public final class Rings {
         return this;
     }
 
+    /** Gives the ring one table with a few rows, and with the given {@code gc_grace_seconds}. */
+    public Rings gcGrace(Duration gcGrace) {
+        rowTables = List.of(new RingDesign.RowTable(TABLE, 5, 20, gcGrace));
+        return this;
+    }
+
     public Rings rows(int count, int bytesEach) {
         rowTables = List.of(new RingDesign.RowTable(TABLE, count, bytesEach));
         return this;

@@ -86,6 +86,15 @@ class ChaosTest {
         assertThat(failed).isEmpty();
     }
 
+    @Tag("full")
+    @Test
+    void nodesPurgeTombstonesAfterRepairsInTheSweepOfDeletes() {
+        var run = run(ScenarioReader.read(SUITES.resolve("deletes.yaml")), 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.probes()).containsKeys("purged-after-repair", "repair-not-recorded");
+    }
+
     /** Runs the regression scenarios that were shrunk from failing seeds. Each file describes its bug. */
     @Tag("full")
     @ParameterizedTest
@@ -252,14 +261,25 @@ class ChaosTest {
     }
 
     @Test
-    void aSeedWithAShortGcGraceKeepsAllReplicasUp() {
+    void aSeedWithAShortGcGraceHasAnAbsenceThatOutlastsItAndAPartialRepair() {
         var purging = generated(CHAOS)
-                .filter(any -> any.model().gcGrace().toSeconds() < 3)
-                .flatMap(any -> any.timeline().stream());
+                .filter(any -> any.model().gcGrace().toDays() == 0)
+                .toList();
 
+        assertThat(purging).hasSizeBetween(15, 45).allSatisfy(scenario -> {
+            var gcGrace = scenario.model().gcGrace();
+            assertThat(ScenarioWriter.write(scenario)).containsPattern("do: repair, .*hosts: ");
+            assertThat(scenario.workloads())
+                    .allMatch(workload -> workload.clockSkew().multipliedBy(4).compareTo(gcGrace) < 0);
+        });
         assertThat(purging)
-                .extracting(step -> step.action().name())
-                .contains("bootstrap", "repair")
-                .doesNotContain("crash", "restart", "loss", "delay", "partition");
+                .anySatisfy(scenario -> assertThat(scenario.timeline())
+                        .anyMatch(step -> step.action() instanceof Crash crash
+                                && crash.restartAfter()
+                                                .orElse(Duration.ZERO)
+                                                .compareTo(scenario.model()
+                                                        .gcGrace()
+                                                        .multipliedBy(2))
+                                        >= 0));
     }
 }

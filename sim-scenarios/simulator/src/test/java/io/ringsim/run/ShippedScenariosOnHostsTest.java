@@ -43,9 +43,7 @@ class ShippedScenariosOnHostsTest {
             "long-absence.yaml", "it lasts for days, and every heartbeat of Akka Cluster is simulated",
             "bootstrap-under-faults.yaml", "it waits two hours to resume a bootstrap, which a host resumes by itself",
             "stale-coordinator-ringsim.yaml", "it drops CLUSTER_DELTA messages, which hosts do not send",
-            "evicted-joiner-ringsim.yaml", "it drops CLUSTER_HEARTBEAT messages, which hosts do not send",
-            "6-bug.yaml", "its cleanups run later on hosts, and its random crashes make a node refuse one",
-            "7-fix.yaml", "as for 6-bug.yaml");
+            "evicted-joiner-ringsim.yaml", "it drops CLUSTER_HEARTBEAT messages, which hosts do not send");
 
     /** The messages that show how file content travels. */
     private static final class Transports implements RunListener, NetworkObserver {

@@ -1,6 +1,5 @@
 package io.ringsim.storage.disk;
 
-import java.nio.file.LinkOption;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.disk.DiskPath;
 import java.io.Closeable;
@@ -14,6 +13,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.OpenOption;

@@ -25,6 +25,8 @@ import org.immutables.value.Value;
  *     Cassandra's Paxos v1 does neither (default true)
  * @param keepsTombstonesForStreams whether no tombstone is purged while older data may still arrive by streaming, which
  *     Cassandra does not ensure (default true)
+ * @param purgesAfterRepair whether a replicated table purges a tombstone only after a repair with all replicas, instead
+ *     of after {@code gc_grace_seconds} alone, as Cassandra does (default true)
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
@@ -41,6 +43,7 @@ public record EngineSettings(
         boolean streamsSurviveSchemaChanges,
         boolean protectsPaxosState,
         boolean keepsTombstonesForStreams,
+        boolean purgesAfterRepair,
         AutoSnapshot autoSnapshot,
         ResourceLimits limits)
         implements WithEngineSettings {
@@ -96,6 +99,7 @@ public record EngineSettings(
                 /* streamsSurviveSchemaChanges= */ true,
                 /* protectsPaxosState= */ true,
                 /* keepsTombstonesForStreams= */ true,
+                /* purgesAfterRepair= */ true,
                 AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }

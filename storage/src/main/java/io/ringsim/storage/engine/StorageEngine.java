@@ -22,6 +22,7 @@ import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.DiskWorkMetrics;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
+import io.ringsim.storage.table.PurgeBounds;
 import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.storage.table.TableContext;
 import io.ringsim.storage.table.TableStore;
@@ -135,6 +136,8 @@ public final class StorageEngine implements Closeable {
                     new MemoryBudget(Math.max(settings.memory() / 2, CACHE_BYTES_MIN)),
                     new AtomicReference<>(settings.compaction()),
                     new AtomicReference<>(any -> false), // until keepTombstonesWhile, no table awaits streams
+                    settings.purgesAfterRepair(),
+                    new AtomicReference<>(any -> PurgeBounds.Replication.LOCAL),
                     new DiskWorkMetrics(clock),
                     writing,
                     settings.limits());
@@ -254,6 +257,11 @@ public final class StorageEngine implements Closeable {
         }
         table.observer().onRead(query, page);
         return page;
+    }
+
+    /** Returns the store's time, in seconds since the epoch. */
+    public long nowSeconds() {
+        return context.clock().instant().getEpochSecond();
     }
 
     public Partitioner partitioner() {

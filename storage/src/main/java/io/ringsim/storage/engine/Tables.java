@@ -3,12 +3,14 @@ package io.ringsim.storage.engine;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.PurgeBounds;
 import io.ringsim.storage.table.TableContext;
 import io.ringsim.storage.table.TableDroppedException;
 import io.ringsim.storage.table.TableStore;
@@ -69,6 +71,18 @@ public final class Tables {
     public void observe(Consumer<TableStore> action) {
         onCreated = action;
         stores.values().forEach(action);
+    }
+
+    /** Makes the tables purge by the replication in an entry of the metadata log. Without one, all purge by time alone. */
+    public void setReplication(ClusterMetadata entry) {
+        var byKeyspace = new TreeMap<String, PurgeBounds.Replication>();
+        for (var keyspace : entry.keyspaces()) {
+            long lossSeconds = entry.history().lastUnstreamedLossSeconds(keyspace.name());
+            byKeyspace.put(
+                    keyspace.name(),
+                    new PurgeBounds.Replication(entry.hasOneReplica(keyspace.replication()), lossSeconds));
+        }
+        context.replication().set(keyspace -> byKeyspace.getOrDefault(keyspace, PurgeBounds.Replication.LOCAL));
     }
 
     public Optional<TableStore> find(TableId id) {

@@ -64,7 +64,7 @@ final class WritePath {
         var group = context.writes().start();
         CommitLogPosition position;
         try {
-            checkTablesAvailable(mutation);
+            checkTables(mutation);
             outcome.check(mutation);
             outcome.tracing().step("Appending to commitlog");
             position = appendToLog(mutation);
@@ -87,9 +87,11 @@ final class WritePath {
     }
 
     /** Checks the tables before the append, because every logged mutation must be applicable. */
-    private void checkTablesAvailable(Mutation mutation) throws IOException {
+    private void checkTables(Mutation mutation) throws IOException {
         for (var update : mutation.updates()) {
-            tables.getForRequest(update.table()).availability().check();
+            var table = tables.getForRequest(update.table());
+            table.availability().check();
+            table.purgeBounds().checkAge(mutation);
         }
     }
 

@@ -12,6 +12,7 @@ import io.ringsim.spi.LocalStore.Command;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.StreamStore;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -109,7 +110,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
             return askBoth(
                     Maintenance.Validated.class,
                     validate.replyTo(),
-                    replyTo -> new Maintenance.Validate(validate.ranges(), replyTo),
+                    replyTo -> new Maintenance.Validate(validate.ranges(), List.of(), validate.gcBefore(), replyTo),
                     MixedStorage::mergeTrees);
         } else if (command instanceof Maintenance.GetOpenResources get) {
             return askBoth(

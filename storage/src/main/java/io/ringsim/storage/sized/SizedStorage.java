@@ -146,6 +146,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.Refetch.class, this::onRefetch)
+                .onMessage(Maintenance.GetRepairState.class, this::onGetRepairState)
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpenResources)
                 .onMessage(Maintenance.Flush.class, flush -> replyDone(flush.replyTo()))
@@ -203,6 +204,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     /** A size-only table has no content that could be corrupt. */
     private Behavior<LocalStore.Command> onRefetch(Maintenance.Refetch refetch) {
         refetch.replyTo().tell(new Maintenance.CorruptTables(List.of()));
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onGetRepairState(Maintenance.GetRepairState request) {
+        request.replyTo().tell(Maintenance.RepairState.WITHOUT_ROWS);
         return this;
     }
 

@@ -1,10 +1,10 @@
 package io.ringsim.storage.sstable;
 
-import java.io.IOException;
-import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.network.wire.MalformedException;
 import io.ringsim.network.wire.Varint;
 import io.ringsim.storage.disk.CorruptFileException;
+import io.ringsim.storage.disk.HeapLimit;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -85,7 +85,8 @@ final class ChunkTable {
         return body.flip();
     }
 
-    private static ChunkTable readIrregular(ByteBuffer body, int chunkLength, String path) throws MalformedException, IOException {
+    private static ChunkTable readIrregular(ByteBuffer body, int chunkLength, String path)
+            throws MalformedException, IOException {
         long dataLength = Varint.get(body);
         int chunks = Varint.getInt(body, body.remaining());
         HeapLimit.check(path, 2L * chunks * Long.BYTES);

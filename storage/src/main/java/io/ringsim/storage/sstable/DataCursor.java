@@ -1,7 +1,7 @@
 package io.ringsim.storage.sstable;
 
-import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.storage.disk.CorruptFileException;
+import io.ringsim.storage.disk.HeapLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

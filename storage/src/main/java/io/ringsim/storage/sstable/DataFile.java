@@ -1,11 +1,11 @@
 package io.ringsim.storage.sstable;
 
-import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.network.wire.MalformedException;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.DiskFile;
+import io.ringsim.storage.disk.HeapLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -118,7 +118,10 @@ final class NewComponents {
         }
         var path = temporaryPath(Component.COMPRESSION_INFO);
         return ChunkTable.read(
-                SmallFile.read(disk, path, Component.COMPRESSION_INFO, SmallFile.LIMIT).body(), header.chunkLength(), path);
+                SmallFile.read(disk, path, Component.COMPRESSION_INFO, SmallFile.LIMIT)
+                        .body(),
+                header.chunkLength(),
+                path);
     }
 
     /** Renames the files. The TOC comes last, after a directory fsync, because it marks the SSTable as complete. */

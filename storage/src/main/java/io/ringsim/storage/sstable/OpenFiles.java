@@ -109,7 +109,8 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
 
         /** Returns the body of a {@link SmallFile} component, after checking it against the statistics. */
         private ByteBuffer read(Component component) throws IOException {
-            return SmallFile.read(disk, path(component), component, part(component)).body();
+            return SmallFile.read(disk, path(component), component, part(component))
+                    .body();
         }
 
         private Statistics.Part part(Component component) throws IOException {

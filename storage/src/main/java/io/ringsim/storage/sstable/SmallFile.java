@@ -1,8 +1,8 @@
 package io.ringsim.storage.sstable;
 
-import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.HeapLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;

@@ -78,7 +78,8 @@ record Statistics(
     record Part(long size, int checksum) {}
 
     static Statistics read(Disk disk, String path) throws IOException {
-        var body = SmallFile.read(disk, path, Component.STATISTICS, MAX_FILE_BYTES).body();
+        var body =
+                SmallFile.read(disk, path, Component.STATISTICS, MAX_FILE_BYTES).body();
         try {
             return read(body);
         } catch (MalformedException cause) {

@@ -1,7 +1,5 @@
 package io.ringsim.storage.sstable;
 
-import java.io.IOException;
-import io.ringsim.storage.disk.HeapLimit;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.network.wire.MalformedException;
@@ -9,6 +7,8 @@ import io.ringsim.network.wire.Varint;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.storage.codec.TokenPrefix;
+import io.ringsim.storage.disk.HeapLimit;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.IntPredicate;

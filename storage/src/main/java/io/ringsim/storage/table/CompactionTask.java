@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A task that merges several SSTables into one. It keeps the newest version of each cell, and purges tombstones that
- * are older than {@code gc_grace_seconds} and cannot shadow data elsewhere. A cleanup also drops the partitions that
+ * the {@link PurgeBounds} release and that cannot shadow data elsewhere. A cleanup also drops the partitions that
  * the node does not own. The task runs in steps, so that other work can use the disk in between.
  *
  * <p>The task first merges the live data of its inputs. An {@link OldCopyCompaction} then merges their old copies,
@@ -57,6 +57,9 @@ final class CompactionTask implements Closeable {
     private final MergedPartitions partitions;
     private final SSTableWriter writer;
     private final boolean hasPurgeableInput;
+    /** A lower bound of the times at which the tombstones and expiring cells of the inputs were written. */
+    private final long oldestDeletionSeconds;
+
     private final Scope scope;
     private final List<List<TokenRange>> oldCopiesAtStart;
     private final OldCopyCompaction oldCopyCompaction;
@@ -89,10 +92,19 @@ final class CompactionTask implements Closeable {
             expectedPartitions += input.stats().partitions();
         }
         this.hasPurgeableInput = inputs.stream().anyMatch(CompactionTask::hasPurgeableData);
+        this.oldestDeletionSeconds = inputs.stream()
+                .mapToLong(CompactionTask::oldestDeletionSeconds)
+                .min()
+                .orElse(0);
         this.partitions = new MergedPartitions(store.table(), scanners);
         this.oldCopyCompaction = new OldCopyCompaction(store, inputs, oldScanners);
         scanners.addAll(oldScanners);
         this.writer = store.newSSTable(expectedPartitions);
+    }
+
+    /** An expired cell counts from its write, of which the statistics do not have the time. */
+    private static long oldestDeletionSeconds(SSTableReader sstable) {
+        return sstable.stats().hasExpiringData() ? 0 : sstable.stats().minLocalDeletionTime();
     }
 
     private static boolean hasPurgeableData(SSTableReader sstable) {
@@ -199,7 +211,11 @@ final class CompactionTask implements Closeable {
         }
         Probe.PURGE_LIMITED.reachIf(oldestTimestamp != Long.MAX_VALUE);
         long now = store.nowSeconds();
-        return new Purge(now, now - store.table().gcGrace().toSeconds(), oldestTimestamp);
+        long gcBefore = store.purgeBounds().gcBefore(key.token(), now);
+        if (oldestDeletionSeconds < gcBefore) {
+            store.purgeBounds().beforePurge(gcBefore, now);
+        }
+        return new Purge(now, gcBefore, oldestTimestamp);
     }
 
     /**
@@ -223,6 +239,7 @@ final class CompactionTask implements Closeable {
         var purgedRows = merged.purge(purge);
         if (purgedRows.isEmpty() || purge.shouldPurge(merged.deletion())) {
             store.purges.incrementAndGet();
+            Probe.PURGED_AFTER_REPAIR.reachIf(!store.purgeBounds().needsNoRepair());
         }
         return purgedRows;
     }

@@ -109,17 +109,25 @@ final class Compactions {
         }
     }
 
+    /** Returns the SSTables that can be dropped if the bounds of all their partitions are as late as the latest one. */
     private List<SSTableReader> fullyExpired() {
-        return store.view().fullyExpiredSSTables(store.readPurge().gcBefore());
+        return store.view().fullyExpiredSSTables(store.purgeBounds().latestGcBefore(store.nowSeconds()));
     }
 
     private boolean drop(List<SSTableReader> expired) throws IOException {
         try {
-            if (closed || !areStillDroppable(expired)) {
+            var released = new ArrayList<SSTableReader>();
+            for (var sstable : expired) {
+                if (!closed && store.purgeBounds().releases(sstable, store.nowSeconds())) {
+                    released.add(sstable);
+                }
+            }
+            if (released.isEmpty() || !areStillDroppable(released)) {
                 return false;
             }
             store.purges.incrementAndGet();
-            store.replace(expired, List.of(), /* flushed= */ null);
+            store.purgeBounds().beforePurge(store.purgeBounds().latestGcBefore(store.nowSeconds()), store.nowSeconds());
+            store.replace(released, List.of(), /* flushed= */ null);
             store.observer().onCompacted(/* isCleanup= */ false);
             return true;
         } finally {

@@ -34,6 +34,7 @@ import java.util.TreeMap;
  * GENERATION              one line for each live SSTable
  * old COPY                one line for each SSTable with ranges that are set aside: its {@link OldCopy}, in hexadecimal
  * refetch ID INCOMPLETE   the latest {@link Refetch}, if there was one
+ * repairs TIMES           the {@link RepairTimes}, in hexadecimal, if the table records repairs
  * crc CHECKSUM            the CRC32C of all preceding lines, in hexadecimal
  * </pre>
  *
@@ -49,8 +50,8 @@ record Manifest(
         CommitLogPosition flushed,
         long nextGeneration,
         SortedMap<Long, List<TokenRange>> oldCopies,
-        Refetch refetch) {
-
+        Refetch refetch,
+        RepairTimes repairTimes) {
     /**
      * A replacement of all SSTables of a corrupt table with the data of the other replicas.
      *
@@ -62,7 +63,12 @@ record Manifest(
     }
 
     static final Manifest EMPTY = new Manifest(
-            List.of(), CommitLogPosition.NONE, /* nextGeneration= */ 1, Collections.emptySortedMap(), Refetch.NONE);
+            List.of(),
+            CommitLogPosition.NONE,
+            /* nextGeneration= */ 1,
+            Collections.emptySortedMap(),
+            Refetch.NONE,
+            RepairTimes.NONE);
 
     private static final String NAME = "manifest";
     private static final String TEMPORARY = "manifest.tmp";
@@ -84,17 +90,21 @@ record Manifest(
             liveIds.add(sstable.id());
             copies.put(sstable.id().generation(), sstable.oldCopy());
         }
-        return new Manifest(liveIds, flushed, nextGeneration, oldCopies, refetch).withOldCopies(copies);
+        return new Manifest(liveIds, flushed, nextGeneration, oldCopies, refetch, repairTimes).withOldCopies(copies);
     }
 
     Manifest withOldCopies(SortedMap<Long, List<TokenRange>> byGeneration) {
         var copies = new TreeMap<>(byGeneration);
         copies.values().removeIf(List::isEmpty);
-        return new Manifest(sstables, flushed, nextGeneration, copies, refetch);
+        return new Manifest(sstables, flushed, nextGeneration, copies, refetch, repairTimes);
     }
 
     Manifest withRefetch(Refetch next) {
-        return new Manifest(sstables, flushed, nextGeneration, oldCopies, next);
+        return new Manifest(sstables, flushed, nextGeneration, oldCopies, next, repairTimes);
+    }
+
+    Manifest withRepairTimes(RepairTimes times) {
+        return new Manifest(sstables, flushed, nextGeneration, oldCopies, refetch, times);
     }
 
     List<TokenRange> oldCopyOf(SSTableId sstable) {
@@ -104,12 +114,17 @@ record Manifest(
     /** Returns a copy whose flushed position is the later of the current and the given position. */
     Manifest withFlushedPosition(CommitLogPosition position) {
         return new Manifest(
-                sstables, position.compareTo(flushed) > 0 ? position : flushed, nextGeneration, oldCopies, refetch);
+                sstables,
+                position.compareTo(flushed) > 0 ? position : flushed,
+                nextGeneration,
+                oldCopies,
+                refetch,
+                repairTimes);
     }
 
     /** Returns a copy whose next generation is the higher of the current and the given generation. */
     Manifest withNextGeneration(long generation) {
-        return new Manifest(sstables, flushed, Math.max(nextGeneration, generation), oldCopies, refetch);
+        return new Manifest(sstables, flushed, Math.max(nextGeneration, generation), oldCopies, refetch, repairTimes);
     }
 
     /** Reads the manifest of a table directory. Returns empty if the file does not exist. */
@@ -147,6 +162,7 @@ record Manifest(
 
         var oldCopies = new TreeMap<Long, List<TokenRange>>();
         var refetch = Refetch.NONE;
+        var repairTimes = RepairTimes.NONE;
         for (var line : lines) {
             var words = line.split(" ", -1);
             if (words[0].equals("old")) {
@@ -154,11 +170,13 @@ record Manifest(
                 oldCopies.put(copy.generation(), copy.ranges());
             } else if (words[0].equals("refetch")) {
                 refetch = new Refetch(Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
+            } else if (words[0].equals("repairs")) {
+                repairTimes = CODEC.read(RepairTimes.class, HexFormat.of().parseHex(words[1]));
             }
         }
 
         var flushed = new CommitLogPosition(Long.parseLong(flushedWords[1]), Integer.parseInt(flushedWords[2]));
-        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies, refetch);
+        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies, refetch, repairTimes);
     }
 
     private static CorruptFileException corrupt(String path, String problem) {
@@ -201,6 +219,9 @@ record Manifest(
         }
         if (!refetch.equals(Refetch.NONE)) {
             body.append("refetch " + refetch.id() + " " + refetch.isIncomplete() + "\n");
+        }
+        if (!repairTimes.spans().isEmpty()) {
+            body.append("repairs " + HexFormat.of().formatHex(CODEC.write(repairTimes)) + "\n");
         }
         return body + crcLine(body.toString());
     }

@@ -1,6 +1,7 @@
 package io.ringsim.storage.table;
 
 import io.ringsim.data.MerkleTree;
+import io.ringsim.data.Purge;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.codec.RowCodec;
@@ -48,13 +49,13 @@ final class MerkleTrees {
      *
      * @param range a non-wrapping range
      */
-    static MerkleTree of(TableStore store, TokenRange range, int depth) throws IOException {
+    static MerkleTree of(TableStore store, TokenRange range, int depth, Purge purge) throws IOException {
         var tree = MerkleTree.create(range, store.partitioner(), depth);
         var hasher = new MerkleTrees();
         try (var snapshot = Snapshot.of(store)) {
             var partitions = RangeReads.partitions(store, snapshot, List.of(range), Optional.empty());
             while (partitions.hasNext()) {
-                var rows = partitions.next().purge(store.readPurge());
+                var rows = partitions.next().purge(purge);
                 if (!rows.isEmpty()) {
                     tree.add(rows.key().token(), hasher.hash(rows));
                 }

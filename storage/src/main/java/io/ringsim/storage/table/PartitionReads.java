@@ -127,13 +127,12 @@ final class PartitionReads {
         }
     }
 
-    private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace)
-            throws ReadTooLargeException {
+    private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace) throws RejectedException {
         long now = nowSeconds(query);
         var limited = LimitedPartition.of(
-                rows.purge(store.readPurge(now)), query.columns(), query.limit(), maxReadBytes, now);
+                rows.purge(store.readPurge(rows.key(), now)), query.columns(), query.limit(), maxReadBytes, now);
         if (limited.isCut()) {
-            throw new ReadTooLargeException(new Rejection.ReadTooLarge(limited.liveRows(), maxReadBytes));
+            throw new RejectedException(new Rejection.ReadTooLarge(limited.liveRows(), maxReadBytes));
         }
         if (trace.isEnabled()) {
             trace.step("Read " + limited.liveRows() + " live rows and " + limited.tombstones() + " tombstone cells");

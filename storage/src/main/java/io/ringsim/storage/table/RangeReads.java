@@ -60,7 +60,8 @@ final class RangeReads {
                 parts.add(partitions(store, snapshot, List.of(range), from));
             }
             long now = query.nowSeconds().orElseGet(store::nowSeconds);
-            return RangePage.of(new PurgingIterator(parts.iterator(), store.readPurge(now)), query, store.table(), now);
+            return RangePage.of(
+                    new PurgingIterator(parts.iterator(), key -> store.readPurge(key, now)), query, store.table(), now);
         }
     }
 
@@ -70,7 +71,11 @@ final class RangeReads {
             slicedRows = Partition.of(rows).read(scan.slice(), /* reversed= */ false, store.table());
         }
         var partition = LimitedPartition.of(
-                        slicedRows.purge(store.readPurge()), List.of(), scan.rows(), Long.MAX_VALUE, store.nowSeconds())
+                        slicedRows.purge(store.readPurge(rows.key())),
+                        List.of(),
+                        scan.rows(),
+                        Long.MAX_VALUE,
+                        store.nowSeconds())
                 .partition();
         if (!partition.isEmpty()) {
             page.add(partition);
@@ -215,10 +220,10 @@ final class RangeReads {
     /** An iterator that concatenates several scans and removes purgeable tombstones. */
     private static final class PurgingIterator implements Iterator<UnfilteredRows> {
         private final Iterator<Iterator<UnfilteredRows>> parts;
-        private final Purge purge;
+        private final Function<Key, Purge> purge;
         private Iterator<UnfilteredRows> current = Collections.emptyIterator();
 
-        private PurgingIterator(Iterator<Iterator<UnfilteredRows>> parts, Purge purge) {
+        private PurgingIterator(Iterator<Iterator<UnfilteredRows>> parts, Function<Key, Purge> purge) {
             this.parts = parts;
             this.purge = purge;
         }
@@ -236,7 +241,8 @@ final class RangeReads {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            return current.next().purge(purge);
+            var rows = current.next();
+            return rows.purge(purge.apply(rows.key()));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableWriter;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -20,6 +21,8 @@ import java.util.function.Predicate;
  * @param caches the memory budget of all key and row caches
  * @param compaction the compaction settings, which can change at runtime
  * @param awaitsStreams tests whether older data of a table may still arrive, so that its tombstones must be kept
+ * @param purgesAfterRepair whether replicated tables record their repairs, and purge by them
+ * @param replication returns the current replication of a keyspace
  * @param work the disk metrics of the store
  * @param writing the options for writing SSTables
  */
@@ -34,6 +37,8 @@ public record TableContext(
         MemoryBudget caches,
         AtomicReference<CompactionSettings> compaction,
         AtomicReference<Predicate<TableId>> awaitsStreams,
+        boolean purgesAfterRepair,
+        AtomicReference<Function<String, PurgeBounds.Replication>> replication,
         DiskWorkMetrics work,
         SSTableWriter.Options writing,
         ResourceLimits limits) {

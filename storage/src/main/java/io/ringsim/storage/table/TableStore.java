@@ -56,6 +56,7 @@ public final class TableStore {
     private final Compactions compactions;
     private final TableAvailability availability;
     private final Tracker tracker;
+    private final PurgeBounds purgeBounds;
     /** The counter behind {@link #purgeCount}, which compactions increment. */
     final AtomicLong purges = new AtomicLong();
 
@@ -75,6 +76,7 @@ public final class TableStore {
         this.flush = new Flush(this, context);
         this.compactions = new Compactions(this, context);
         this.tracker = new Tracker(table, context, sstables, readers);
+        this.purgeBounds = new PurgeBounds(this, context);
     }
 
     /**
@@ -174,13 +176,17 @@ public final class TableStore {
         return context.nowSeconds();
     }
 
-    /** Returns the purge rule for reads, which omits tombstones older than {@code gc_grace_seconds}. */
-    public Purge readPurge() {
-        return readPurge(nowSeconds());
+    public PurgeBounds purgeBounds() {
+        return purgeBounds;
     }
 
-    Purge readPurge(long now) {
-        return new Purge(now, now - table.gcGrace().toSeconds(), Long.MAX_VALUE);
+    /** Returns the purge rule for reads of a key, which omit the tombstones that a compaction may purge. */
+    public Purge readPurge(Key key) {
+        return readPurge(key, nowSeconds());
+    }
+
+    Purge readPurge(Key key, long now) {
+        return new Purge(now, purgeBounds.gcBefore(key.token(), now), Long.MAX_VALUE);
     }
 
     /** Returns the corruption for which the table is quarantined, or empty if it is not quarantined. */
@@ -541,14 +547,19 @@ public final class TableStore {
         return availability.runRead(() -> Selection.of(this, TokenRange.normalise(ranges)));
     }
 
-    /** Builds the Merkle tree of a non-wrapping range for repair, with about one leaf per partition in the SSTables. */
-    public MerkleTree merkleTree(TokenRange range) throws IOException {
-        return merkleTree(range, MerkleTrees.depth(view().sstables(), range));
+    /**
+     * Builds the Merkle tree of a non-wrapping range for repair, with about one leaf per partition in the SSTables.
+     *
+     * @param gcBefore the time before which tombstones are ignored, in seconds since the epoch
+     */
+    public MerkleTree validate(TokenRange range, long gcBefore) throws IOException {
+        return merkleTree(range, MerkleTrees.depth(view().sstables(), range), gcBefore);
     }
 
     /** Builds the Merkle tree of a non-wrapping range, with the given depth. */
-    public MerkleTree merkleTree(TokenRange range, int depth) throws IOException {
-        return availability.runRead(() -> MerkleTrees.of(this, range, depth));
+    public MerkleTree merkleTree(TokenRange range, int depth, long gcBefore) throws IOException {
+        var purge = new Purge(nowSeconds(), gcBefore, Long.MAX_VALUE);
+        return availability.runRead(() -> MerkleTrees.of(this, range, depth, purge));
     }
 
     /** Returns the tokens of every 128th key of each SSTable that lie in a non-wrapping range. */

@@ -3,7 +3,9 @@ package io.ringsim.storage.table;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.commitlog.CommitLogPosition;
+import io.ringsim.storage.disk.NoSpaceLeftException;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
@@ -27,12 +29,39 @@ final class Tracker {
     private final TableContext context;
     private final SSTables sstables;
     private volatile View view;
+    /** The times that the next manifest gets. A repair is in the manifest before it is here. */
+    private volatile RepairTimes repairTimes;
 
     Tracker(TableMetadata table, TableContext context, SSTables sstables, List<SSTableReader> readers) {
         this.table = table;
         this.context = context;
         this.sstables = sstables;
         this.view = new View(List.of(newMemtable(sstables.currentManifest().flushed())), readers);
+        this.repairTimes = RepairTimes.NONE;
+        if (context.purgesAfterRepair() && !LocalStore.isSystemTable(table.id())) {
+            var stored = sstables.currentManifest().repairTimes();
+            this.repairTimes = stored.spans().isEmpty()
+                    ? RepairTimes.unrepairedSince(context.partitioner().minimum(), context.nowSeconds())
+                    : stored;
+        }
+    }
+
+    RepairTimes repairTimes() {
+        return repairTimes;
+    }
+
+    /** Sets the limit for writes. The manifest that replaces the purged SSTables makes it durable. */
+    synchronized void setOldestWrite(long seconds) {
+        repairTimes = repairTimes.withOldestWrite(seconds);
+    }
+
+    /** Durably changes the marks of the ranges, if the table records repairs. */
+    synchronized void mark(List<TokenRange> ranges, UnaryOperator<RepairTimes.Mark> change) throws IOException {
+        if (!repairTimes.spans().isEmpty()) {
+            var changed = repairTimes.with(ranges, change);
+            sstables.replace(List.of(), List.of(), manifest -> manifest.withRepairTimes(changed));
+            repairTimes = changed;
+        }
     }
 
     private Memtable newMemtable(CommitLogPosition from) {
@@ -96,12 +125,20 @@ final class Tracker {
         Assertion.FLUSHED_POSITION_IS_SAFE.require(
                 isSafe, "%s records %s, not %s", table.id(), flushedPosition, unflushedFrom);
 
-        sstables.replace(removed, added, recordFlush);
+        sstables.replace(removed, added, manifest -> recordFlush.apply(manifest).withRepairTimes(repairTimes));
         view = nextView;
     }
 
     /** Durably sets aside the data that the SSTables have in normalised ranges. Returns 0, as no bytes are freed. */
     synchronized long setAside(List<TokenRange> ranges) throws IOException {
+        // The node gains the ranges, and does not know which tombstones their other replicas have purged.
+        var gained = new RepairTimes.Mark(context.nowSeconds(), /* isRepair= */ false);
+        try {
+            mark(ranges, any -> gained);
+        } catch (NoSpaceLeftException full) {
+            repairTimes = repairTimes.with(ranges, any -> gained); // No data can be flushed without a new manifest.
+        }
+
         var copies = new TreeMap<>(sstables.currentManifest().oldCopies());
         for (var sstable : view.sstables()) {
             if (Selection.Part.of(sstable, ranges).isPresent()) {

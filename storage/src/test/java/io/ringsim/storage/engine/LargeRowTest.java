@@ -58,13 +58,13 @@ class LargeRowTest extends TableWorld {
         append(TOO_MANY, isStatic);
         write(ORDERS.id(), partition(2, 2));
         var scan = RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 10);
-        var tree = orders.merkleTree(RING, 4);
+        var tree = orders.merkleTree(RING, 4, Long.MIN_VALUE);
 
         settled(orders::compactAll);
 
         assertThatThrownBy(() -> read(1)).isInstanceOf(IOException.class).hasMessageContaining("READ_SIZE");
         assertThatThrownBy(() -> orders.read(scan, Tracing.NONE)).hasMessageContaining("READ_SIZE");
-        assertThat(orders.merkleTree(RING, 4).difference(tree)).isEmpty();
+        assertThat(orders.merkleTree(RING, 4, Long.MIN_VALUE).difference(tree)).isEmpty();
         var sstable = orders.liveSSTables().get(0);
         assertThat(sstable.stats().cells()).isEqualTo(TOO_MANY);
         assertThat(SSTableVerifier.verify(disk, "data/shop/orders", sstable.id()))
@@ -94,12 +94,12 @@ class LargeRowTest extends TableWorld {
     void aRowBelowTheLimitIsTheSameInAMemtableAndInSSTables() throws IOException {
         append(PER_SSTABLE - 1, false);
         var row = read(1);
-        var tree = orders.merkleTree(RING, 4);
+        var tree = orders.merkleTree(RING, 4, Long.MIN_VALUE);
 
         flush();
 
         assertThat(read(1)).isEqualTo(row);
-        assertThat(orders.merkleTree(RING, 4).difference(tree)).isEmpty();
+        assertThat(orders.merkleTree(RING, 4, Long.MIN_VALUE).difference(tree)).isEmpty();
     }
 
     @Test

@@ -289,15 +289,15 @@ class TableLifecycleTest extends TableWorld {
         write(0, 50, 2);
         flush();
         write(0, 10, 3);
-        var spread = orders.merkleTree(RING, 8);
+        var spread = orders.merkleTree(RING, 8, Long.MIN_VALUE);
 
         settled(then -> orders.flush(FlushReason.USER_FORCED, then));
         settled(orders::compactAll);
-        var together = orders.merkleTree(RING, 8);
+        var together = orders.merkleTree(RING, 8, Long.MIN_VALUE);
         write(5, 6, 9);
 
         assertThat(spread.difference(together)).isEmpty();
-        assertThat(together.difference(orders.merkleTree(RING, 8)))
+        assertThat(together.difference(orders.merkleTree(RING, 8, Long.MIN_VALUE)))
                 .singleElement()
                 .matches(range -> range.contains(key(5).token()));
     }

@@ -27,12 +27,13 @@ class WidePartitionHashTest extends TableWorld {
         }
         var items = engine.table(ITEMS.id());
         for (int row : List.of(0, 5, 21, ROWS - 1)) {
-            var before = items.merkleTree(RING, 4);
-            assertThat(items.merkleTree(RING, 4).difference(before)).isEmpty();
+            var before = items.merkleTree(RING, 4, Long.MIN_VALUE);
+            assertThat(items.merkleTree(RING, 4, Long.MIN_VALUE).difference(before))
+                    .isEmpty();
 
             writeRow(row, 2);
 
-            assertThat(items.merkleTree(RING, 4).difference(before))
+            assertThat(items.merkleTree(RING, 4, Long.MIN_VALUE).difference(before))
                     .as("row %d", row)
                     .hasSize(1);
         }

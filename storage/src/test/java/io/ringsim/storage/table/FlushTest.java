@@ -131,6 +131,8 @@ class FlushTest {
                         new MemoryBudget(Long.MAX_VALUE),
                         new AtomicReference<>(CompactionSettings.defaults()),
                         new AtomicReference<>(any -> false),
+                        /* purgesAfterRepair= */ false,
+                        new AtomicReference<>(any -> PurgeBounds.Replication.LOCAL),
                         new DiskWorkMetrics(NOON),
                         SSTableWriter.Options.DEFAULT,
                         ResourceLimits.defaults()),

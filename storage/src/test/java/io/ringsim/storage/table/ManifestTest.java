@@ -28,6 +28,7 @@ class ManifestTest {
                         new CommitLogPosition(3, 40),
                         9,
                         new TreeMap<>(),
-                        Manifest.Refetch.NONE));
+                        Manifest.Refetch.NONE,
+                        RepairTimes.NONE));
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Virtual time does not advance within a task, so a simulation has no slow tasks. Thread-safe.
  */
 final class RequestQueue implements Executor {
-    /** The number of slow tasks that the queues of a node may leave behind. The dispatcher has more threads. */
+    /** The number of slow tasks that the queues of a node may leave behind: a quarter of the threads of the dispatcher. */
     static final int MAX_SLOW_TASKS = 16;
 
     /** The time after which a task is slow, and after which a busy queue lets other queues use its thread. */

@@ -6,6 +6,7 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.RemoveNode;
@@ -42,18 +43,20 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
 
     @Override
     public Behavior<Command> join(Join request, RingKnowledge knowledge) {
+        // Only founders begin a ring. A seed with an empty disk can complete the discovery, and knows of no ring
+        // either.
         return steps.discoverRing(
                 knowledge,
-                discovered -> discovered.view().ring().nodes().isEmpty()
-                        ? recordJoin(request, discovered)
+                discovered -> discovered.topology().isEmpty()
+                        ? steps.refuse(
+                                Operation.Cause.UNREACHABLE,
+                                "no member of the ring has responded; start a seed, and try again")
                         : confirmNoCollision(discovered, checked -> recordJoin(request, checked)));
     }
 
     private Behavior<Command> recordJoin(Join request, RingKnowledge knowledge) {
         var tokens = request.tokensIn(knowledge.view());
-        if (knowledge.topology().isEmpty()) { // the node has found no ring, so there is no log yet
-            return steps.completeJoin(tokens, new Completed(List.of()), Join.DONE);
-        }
+
         // A join is validated like a bootstrap that has no keyspaces to stream.
         var bootstrap = new Bootstrap(request.node(), request.location(), tokens);
         var sources = steps.anyLiveSource(any -> true);

@@ -201,7 +201,10 @@ public final class LoadSnapshotSteps {
     private Behavior<Command> verifyFiles(SnapshotSet snapshotSet, RingKnowledge knowledge, Next next) {
         steps.report("Verifying the files");
         return askStore(
-                replyTo -> new Snapshots.Verify(snapshotSet.snapshots(), replyTo), steps::refuseAsInvalid, knowledge, next);
+                replyTo -> new Snapshots.Verify(snapshotSet.snapshots(), replyTo),
+                steps::refuseAsInvalid,
+                knowledge,
+                next);
     }
 
     private List<Delivery> deliveries(SnapshotSet snapshotSet, List<Keyspace> keyspaces) {

@@ -102,7 +102,7 @@ public final class RepairSteps {
                 .toList();
         steps.report("Starting repair command, repairing "
                 + sessions.stream().mapToInt(session -> session.ranges().size()).sum() + " ranges");
-        return runSessions(knowledge, sessions);
+        return runSessions(knowledge, knowledge, sessions);
     }
 
     private boolean refetchesTables() {
@@ -110,16 +110,18 @@ public final class RepairSteps {
                 && !request.options().isPreview();
     }
 
-    private Behavior<Command> runSessions(RingKnowledge knowledge, List<RepairSession> sessions) {
+    /** Runs the sessions, which were computed from the {@code planned} knowledge, one after another. */
+    private Behavior<Command> runSessions(
+            RingKnowledge knowledge, RingKnowledge planned, List<RepairSession> sessions) {
         if (sessions.isEmpty()) {
             return finish();
         }
         var session = sessions.get(0);
-        Steps.Next nextSession = later -> runSessions(later, sessions.subList(1, sessions.size()));
+        Steps.Next nextSession = later -> runSessions(later, planned, sessions.subList(1, sessions.size()));
         Steps.OnFailure onFailure = (later, failure) -> {
             Probe.REPAIR_FAILED.reach();
             steps.report("Repair session failed: " + failure.reason());
-            return recover(later, failure, refetched -> runSessions(refetched, sessions), nextSession);
+            return recover(later, failure, refetched -> runSessions(refetched, planned, sessions), nextSession);
         };
         for (var replica : session.replicas()) {
             if (!knowledge.view().ring().isMember(replica)) {
@@ -130,8 +132,21 @@ public final class RepairSteps {
         }
         var groups = session.validationGroups(
                 request.options().parallelism(), knowledge.view().ring());
-        return validate(
-                knowledge, session, Participants.of(session.replicas(), knowledge, onFailure), groups, nextSession);
+        var replicas = Participants.of(session.replicas(), knowledge, onFailure);
+        var recorder = new RepairRecorder(steps, requests, session, replicas);
+        Steps.Next afterValidation = later -> {
+            var exchanges = compareTrees(session, replicas);
+            return request.options().isPreview()
+                    ? nextSession.apply(later)
+                    : sync(later, session, replicas, exchanges, synced -> recorder.end(synced, planned, nextSession));
+        };
+        Steps.Next validation =
+                later -> validate(later, session, replicas, groups, recorder.gcBefore(), afterValidation);
+        // A host with a storage-conf.xml has no metadata log, and purges by time.
+        return operation.settings().rules().has(Improvement.PURGES_AFTER_REPAIR)
+                        && planned.topology().isPresent()
+                ? recorder.begin(knowledge, validation)
+                : validation.apply(knowledge);
     }
 
     /** Repeats a step that has failed on a corrupt replica, once a table of it is refetched. Records any other failure. */
@@ -199,30 +214,26 @@ public final class RepairSteps {
         return steps.complete(new Completed(List.of()), message);
     }
 
-    /** Requests Merkle trees from the next group of replicas. After the last group, compares the trees. */
+    /** Requests Merkle trees from one group of replicas after another. */
     private Behavior<Command> validate(
             RingKnowledge knowledge,
             RepairSession session,
             Participants replicas,
             List<List<NodeId>> groups,
-            Steps.Next nextSession) {
+            SortedMap<String, Long> gcBefore,
+            Steps.Next next) {
         if (groups.isEmpty()) {
-            var treesByReplica = new TreeMap<NodeId, Trees>();
-            replicas.responses().forEach((replica, response) -> treesByReplica.put(replica, (Trees) response));
-            var exchanges = compareTrees(session, treesByReplica);
-            return request.options().isPreview()
-                    ? nextSession.apply(knowledge)
-                    : sync(knowledge, session, replicas, exchanges, nextSession);
+            return next.apply(knowledge);
         }
         var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
         var calls = groups.get(0).stream()
-                .map(replica -> new Call(replica, id -> new Validate(id, ranges)))
+                .map(replica -> new Call(replica, id -> new Validate(id, ranges, List.of(), gcBefore)))
                 .toList();
         return requests.send(
                 knowledge,
                 replicas,
                 calls,
-                later -> validate(later, session, replicas, groups.subList(1, groups.size()), nextSession));
+                later -> validate(later, session, replicas, groups.subList(1, groups.size()), gcBefore, next));
     }
 
     /**
@@ -230,7 +241,9 @@ public final class RepairSteps {
      *
      * @return for each pair of replicas that differ, the transfers that sync the pair
      */
-    private List<List<Transfer>> compareTrees(RepairSession session, SortedMap<NodeId, Trees> treesByReplica) {
+    private List<List<Transfer>> compareTrees(RepairSession session, Participants participants) {
+        var treesByReplica = new TreeMap<NodeId, Trees>();
+        participants.responses().forEach((replica, response) -> treesByReplica.put(replica, (Trees) response));
         var exchanges = new ArrayList<List<Transfer>>();
         var replicas = session.replicas();
         for (int i = 0; i < replicas.size(); i++) {

@@ -13,8 +13,10 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Maintenance.CorruptTable;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * A message between a repair coordinator and a replica. Its traffic is counted under the corresponding Cassandra verb.
@@ -32,19 +34,21 @@ public sealed interface RepairMessage extends WireMessage {
     long id();
 
     /** A request from the repair coordinator to a replica. */
-    sealed interface Request extends RepairMessage permits Validate, Sync, Refetch {}
+    sealed interface Request extends RepairMessage permits Validate, Sync, Refetch, GetState, RecordRepair {}
 
     /** A replica's response. {@link Trees} may be split over several messages. */
-    sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, InProgress, Failure {}
+    sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, State, InProgress, Failure {}
 
     /**
      * Asks a replica to build Merkle trees for the ranges.
      *
      * @param tables the only tables to validate; empty for all
+     * @param gcBefore the bounds of {@link Maintenance.Validate}, which are the same for all replicas
      */
-    record Validate(long id, KeyspaceRanges ranges, List<TableId> tables) implements Request {
-        public Validate(long id, KeyspaceRanges ranges) {
-            this(id, ranges, List.of());
+    record Validate(long id, KeyspaceRanges ranges, List<TableId> tables, SortedMap<String, Long> gcBefore)
+            implements Request {
+        public Validate(long id, KeyspaceRanges ranges, List<TableId> tables) {
+            this(id, ranges, tables, Collections.emptySortedMap());
         }
 
         @Override
@@ -166,6 +170,45 @@ public sealed interface RepairMessage extends WireMessage {
         @Override
         public String kind() {
             return "SYNC_RSP";
+        }
+    }
+
+    /** Asks a replica for its {@link Maintenance.RepairState}, before and after a session. Cassandra has no such verb. */
+    record GetState(long id, KeyspaceRanges ranges) implements Request {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES + (long) RANGE_BYTES * ranges.ranges().size();
+        }
+
+        @Override
+        public String kind() {
+            return "REPAIR_STATE_REQ";
+        }
+    }
+
+    /** The response to {@link GetState}. */
+    record State(long id, Maintenance.RepairState state) implements Response {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES + (long) Long.BYTES * state.gcBefore().size();
+        }
+
+        @Override
+        public String kind() {
+            return "REPAIR_STATE_RSP";
+        }
+    }
+
+    /** Asks a replica to run a {@link Maintenance.RecordRepair}. The response is {@link Synced}. */
+    record RecordRepair(long id, KeyspaceRanges ranges, List<String> tables, long startSeconds) implements Request {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES + (long) RANGE_BYTES * ranges.ranges().size();
+        }
+
+        @Override
+        public String kind() {
+            return "REPAIR_RECORD_REQ";
         }
     }
 

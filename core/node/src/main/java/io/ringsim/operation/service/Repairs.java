@@ -108,8 +108,8 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     /** Signals that the local store has built the requested Merkle trees, or has failed to build them. */
     private record Hashed(NodeId requester, long id, Maintenance.Validation outcome) implements Command {}
 
-    /** Signals that the local store has ended a phase of a refetch. */
-    private record Refetched(NodeId requester, long id, Maintenance.RefetchOutcome outcome) implements Command {}
+    /** Signals that the local store has answered a request other than a validation. */
+    private record StoreReplied(NodeId requester, RepairMessage.Response response) implements Command {}
 
     private record StreamEventReceived(RangeStreamer.Event event) implements Command {}
 
@@ -164,7 +164,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                 .onMessageEquals(Abandon.INSTANCE, this::onAbandon)
                 .onMessageEquals(Abort.INSTANCE, this::onAbort)
                 .onMessage(Hashed.class, this::onHashed)
-                .onMessage(Refetched.class, this::onRefetched)
+                .onMessage(StoreReplied.class, this::onStoreReplied)
                 .onMessage(StreamEventReceived.class, received -> onStreamEvent(received.event()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .build();
@@ -235,25 +235,28 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             }
             return;
         }
+        runningRequests.put(key, 0);
+        long id = request.id();
         if (request instanceof RepairMessage.Validate validate) {
-            runningRequests.put(key, 0);
             validatedFor.add(requester);
-            var replyTo = spawnReplyForwarder(
-                    (Maintenance.Validation outcome) -> new Hashed(requester, validate.id(), outcome));
-            setup.store().tell(new Maintenance.Validate(validate.ranges(), validate.tables(), replyTo));
+            var replyTo = spawnReplyForwarder((Maintenance.Validation outcome) -> new Hashed(requester, id, outcome));
+            setup.store()
+                    .tell(new Maintenance.Validate(validate.ranges(), validate.tables(), validate.gcBefore(), replyTo));
         } else if (request instanceof RepairMessage.Refetch refetch) {
-            runningRequests.put(key, 0);
-            var replyTo = spawnReplyForwarder(
-                    (Maintenance.RefetchOutcome outcome) -> new Refetched(requester, refetch.id(), outcome));
-            setup.store().tell(new Maintenance.Refetch(refetch.phase(), refetch.table(), replyTo));
-        } else if (validatedFor.contains(requester)) {
-            runningRequests.put(key, 0);
-            startSync(requester, (RepairMessage.Sync) request);
-        } else {
+            setup.store().tell(new Maintenance.Refetch(refetch.phase(), refetch.table(), spawnResponder(key)));
+        } else if (request instanceof RepairMessage.GetState get) {
+            setup.store().tell(new Maintenance.GetRepairState(get.ranges(), spawnResponder(key)));
+        } else if (!validatedFor.contains(requester)) {
             // This node has restarted since it built its trees, so the compared data may be gone. In Cassandra, a
             // restarted replica no longer knows the parent repair session.
             var restart = Failure.of(Cause.NODE_DOWN, "the node has restarted since its validation", setup.node());
-            send(requester, RepairMessage.Failure.of(request.id(), restart));
+            onStoreReplied(new StoreReplied(requester, RepairMessage.Failure.of(id, restart)));
+        } else if (request instanceof RepairMessage.RecordRepair repair) {
+            setup.store()
+                    .tell(new Maintenance.RecordRepair(
+                            repair.ranges(), repair.tables(), repair.startSeconds(), spawnResponder(key)));
+        } else {
+            startSync(requester, (RepairMessage.Sync) request);
         }
     }
 
@@ -284,18 +287,28 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         }));
     }
 
-    private Behavior<Command> onRefetched(Refetched refetched) {
-        runningRequests.remove(new Running(refetched.requester(), refetched.id()));
-        if (refetched.outcome() instanceof Maintenance.CorruptTables corrupt) {
-            send(refetched.requester(), new RepairMessage.CorruptTables(refetched.id(), corrupt.tables()));
-        } else {
-            sendFailure(refetched.requester(), refetched.id(), (Maintenance.Failed) refetched.outcome());
-        }
-        return this;
+    /** Returns the address for the store's reply to a request. */
+    private ActorRef<Object> spawnResponder(Running request) {
+        return spawnReplyForwarder(reply -> new StoreReplied(request.requester(), toResponse(request.id(), reply)));
     }
 
-    private void sendFailure(NodeId requester, long id, Maintenance.Failed failed) {
-        send(requester, RepairMessage.Failure.of(id, Failures.ofStore(failed, setup.node())));
+    private RepairMessage.Response toResponse(long id, Object storeReply) {
+        if (storeReply instanceof Maintenance.Failed failed) {
+            return RepairMessage.Failure.of(id, Failures.ofStore(failed, setup.node()));
+        }
+        if (storeReply instanceof Maintenance.CorruptTables corrupt) {
+            return new RepairMessage.CorruptTables(id, corrupt.tables());
+        }
+        return storeReply instanceof Maintenance.RepairState state
+                ? new RepairMessage.State(id, state)
+                : new RepairMessage.Synced(id);
+    }
+
+    private Behavior<Command> onStoreReplied(StoreReplied replied) {
+        runningRequests.remove(
+                new Running(replied.requester(), replied.response().id()));
+        send(replied.requester(), replied.response());
+        return this;
     }
 
     private Behavior<Command> onHashed(Hashed hashed) {
@@ -304,7 +317,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             MerkleTreeAssembler.splitIntoMessages(hashed.id(), validated.trees())
                     .forEach(message -> send(hashed.requester(), message));
         } else {
-            sendFailure(hashed.requester(), hashed.id(), (Maintenance.Failed) hashed.outcome());
+            send(hashed.requester(), toResponse(hashed.id(), hashed.outcome()));
         }
         return this;
     }
@@ -359,6 +372,8 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             completeRequest(response.id(), pending, new Operation.RepairFailure(why));
         } else if (response instanceof RepairMessage.CorruptTables corrupt) {
             completeRequest(response.id(), pending, new Operation.CorruptTables(corrupt.tables()));
+        } else if (response instanceof RepairMessage.State replica) {
+            completeRequest(response.id(), pending, new Operation.ReplicaState(replica.state()));
         } else if (response instanceof RepairMessage.Synced) {
             completeRequest(response.id(), pending, Operation.Synced.INSTANCE);
         } else { // InProgress

@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Generates sample values of any type by reflection, with distinct field values, for serialization tests. */
@@ -110,6 +112,13 @@ public final class SampleValues {
         }
         if (raw == Optional.class) {
             return elements == 0 ? Optional.empty() : Optional.of(make(of[0]));
+        }
+        if (raw == SortedMap.class) {
+            var map = new TreeMap<Object, Object>();
+            for (int i = 0; i < elements; i++) {
+                map.put(make(of[0]), make(of[1]));
+            }
+            return map;
         }
         var list = new ArrayList<Object>();
         for (int i = 0; i < elements; i++) {

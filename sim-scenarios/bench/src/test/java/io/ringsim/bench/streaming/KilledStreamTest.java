@@ -330,7 +330,7 @@ class KilledStreamTest {
 
     private static MerkleTree tree(StreamingHost.Node node, TokenRange range) {
         try {
-            return node.engine().table(SampleRows.TABLE.id()).merkleTree(range, 10);
+            return node.engine().table(SampleRows.TABLE.id()).merkleTree(range, 10, Long.MIN_VALUE);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

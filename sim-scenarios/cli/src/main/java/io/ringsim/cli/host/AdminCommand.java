@@ -68,7 +68,7 @@ import picocli.CommandLine.Spec;
             "Operations on both:",
             "  decommission, rebuild, repair, cleanup NODE  Runs the operation as nodetool does.",
             "  stream-ranges NODE                           Streams a keyspace to the replica that --target names.",
-            "  flush, compact [NODE]                        Applies to the node, or to all nodes of the host.",
+            "  flush, compact [NODE]                        Applies to the node, or to all nodes of the host. On a ring of ringsim up, compact repairs first.",
             "  snapshot, snapshots [NODE]                   Takes or lists the snapshots of the node, or of all nodes.",
             "  clear-snapshot, load-snapshot [NODE]         Deletes or restores a snapshot.",
             "",

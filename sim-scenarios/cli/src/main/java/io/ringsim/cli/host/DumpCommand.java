@@ -1,6 +1,5 @@
 package io.ringsim.cli.host;
 
-import java.nio.file.LinkOption;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
@@ -23,6 +22,7 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +158,10 @@ public final class DumpCommand implements Callable<Integer> {
         boolean isDirectory = Files.isDirectory(target);
         if (!isDirectory && !Files.isRegularFile(target)) {
             boolean exists = Files.exists(target, LinkOption.NOFOLLOW_LINKS);
-            throw BadInputException.in(path, exists ? "not a regular file" : "no such file or directory", "specify a Data.db file or a directory");
+            throw BadInputException.in(
+                    path,
+                    exists ? "not a regular file" : "no such file or directory",
+                    "specify a Data.db file or a directory");
         }
         DataFormat.checkEnclosing(target);
         var directory = isDirectory ? target : target.getParent();

@@ -104,7 +104,8 @@ public final class SweepWorkers {
         int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
         if (port < 1 || port > PORT_MAX) {
             throw new MalformedTextException(
-                    "'" + text + "' is not a valid HOST:PORT", "use for example 10.0.0.1:25600; only IPv4 is supported");
+                    "'" + text + "' is not a valid HOST:PORT",
+                    "use for example 10.0.0.1:25600; only IPv4 is supported");
         }
         var address = new InetSocketAddress(parts.group(1), port);
         if (address.isUnresolved() || address.getAddress().isAnyLocalAddress()) {

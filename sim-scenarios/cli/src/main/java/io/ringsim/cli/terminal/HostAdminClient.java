@@ -53,7 +53,9 @@ public final class HostAdminClient {
         this.trust = trust;
         if (!address.matches("[^\\s/:]+:\\d{1,5}") || port(address) > MAX_PORT) {
             throw BadInputException.in(
-                    "--live", "'" + address + "' is not a valid HOST:PORT", "use for example 127.0.0.1:7180; only IPv4 is supported");
+                    "--live",
+                    "'" + address + "' is not a valid HOST:PORT",
+                    "use for example 127.0.0.1:7180; only IPv4 is supported");
         }
     }
 
@@ -102,7 +104,9 @@ public final class HostAdminClient {
     public HttpResponse<Stream<String>> operate(String operation, String query, String token) {
         if (!token.matches("[ -~]+")) { // the JDK's error for an invalid header would quote the token
             throw BadInputException.in(
-                    "--token-file", "the token is empty, or not one line of ASCII text", "specify the host's admin token file");
+                    "--token-file",
+                    "the token is empty, or not one line of ASCII text",
+                    "specify the host's admin token file");
         }
         var client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
         trust.ifPresent(client::sslContext);

@@ -3,6 +3,7 @@ package io.ringsim.cli.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.ringsim.cli.BadFile;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
@@ -15,16 +16,24 @@ import io.ringsim.data.TableOptions;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.sstable.Component;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableOrigin;
 import io.ringsim.storage.sstable.SSTableWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DumpCommandTest {
     @TempDir
@@ -146,5 +155,41 @@ class DumpCommandTest {
                 .contains("the directory contains no complete SSTable");
         assertThat(CommandResult.with("dump", data(1), "-l", "-e").exitCode()).isEqualTo(2);
         assertThat(CommandResult.with("dump", data(1), "-k", "0xzz").exitCode()).isEqualTo(2);
+    }
+
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @ParameterizedTest
+    @EnumSource(BadFile.class)
+    void namesABadFileInPlaceOfAnyComponent(BadFile bad) throws IOException, InterruptedException {
+        for (var component : Component.values()) {
+            var name = "rs-1-big-" + component.suffix();
+            var intact = Files.move(table.resolve(name), folder.resolve(name));
+            bad.create(table.resolve(name));
+
+            var verified = CommandResult.with("dump", table.toString(), "--verify");
+            assertThat(verified.exitCode()).as(name).isEqualTo(1);
+            assertThat(verified.out()).contains(name).doesNotContain("missing");
+            // A dump does not read the digest.
+            if (component != Component.DIGEST) {
+                for (var path : List.of(table.toString(), data(1))) {
+                    var printed = CommandResult.with("dump", path);
+                    assertThat(printed.exitCode()).as(name).isEqualTo(2);
+                    assertThat(printed.err()).contains(name);
+                    assertThat(printed.out()).isEmpty();
+                }
+            }
+            Files.move(intact, table.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    @Test
+    void namesAnOversizedLinkToTheFirstDataDirectory() throws IOException, InterruptedException {
+        BadFile.OVERSIZED.create(folder.resolve("first-directory"));
+
+        var printed = CommandResult.with("dump", data(1));
+
+        assertThat(printed.exitCode()).isEqualTo(2);
+        assertThat(printed.err()).contains("first-directory");
     }
 }

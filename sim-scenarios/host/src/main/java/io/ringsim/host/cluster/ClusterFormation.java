@@ -15,10 +15,11 @@ import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
-import io.ringsim.host.cluster.HandshakeSerializer.Contacted;
-import io.ringsim.host.cluster.HandshakeSerializer.Misaddressed;
-import io.ringsim.host.cluster.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.host.cluster.HostGreeting.Standing;
+import io.ringsim.host.internals.HandshakeSerializer;
+import io.ringsim.host.internals.HandshakeSerializer.Contacted;
+import io.ringsim.host.internals.HandshakeSerializer.Misaddressed;
+import io.ringsim.host.internals.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.metadata.RingFormat;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
@@ -72,9 +73,7 @@ public final class ClusterFormation {
             permits Init,
                     Stop,
                     HostGreeting,
-                    Contacted,
-                    Misaddressed,
-                    QuarantinedBy,
+                    ArteryEvent,
                     RingSeen,
                     SeedList.Lookup,
                     Tick,
@@ -84,6 +83,8 @@ public final class ClusterFormation {
 
     /** Founds a ring with this host and all ringless hosts that it has heard, regardless of their number. */
     public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+
+    private record ArteryEvent(HandshakeSerializer.Event event) implements Command {}
 
     /** Stops the actor, which is not a child of its host. */
     public enum Stop implements Command {
@@ -169,6 +170,7 @@ public final class ClusterFormation {
     private final UnreachableHosts unreachable;
     private final FormationConflicts conflicts;
     private final ClusterEntry entry;
+    private final akka.actor.ActorRef arteryEvents;
 
     /** The reason of the last {@link Waiting}, which is not reported twice. */
     private String lastReason = "";
@@ -214,6 +216,8 @@ public final class ClusterFormation {
         this.unreachable = new UnreachableHosts(context.getSystem(), hosts, context.getLog());
         this.conflicts = new FormationConflicts(context, peers, host);
         this.entry = new ClusterEntry(context, peers, conflicts);
+        this.arteryEvents =
+                Adapter.toClassic(context.messageAdapter(HandshakeSerializer.Event.class, ArteryEvent::new));
         if (peers.seeds().needsLookups()) {
             context.spawn(seedLookups(peers.seeds(), context.getSelf()), "dns", BlockingIo.DISPATCHER);
         }
@@ -245,9 +249,9 @@ public final class ClusterFormation {
                             CLIENTS, context.messageAdapter(Receptionist.Listing.class, ClientsListed::new)));
         }
         var events = Adapter.toClassic(context.getSystem()).getEventStream();
-        events.subscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
-        events.subscribe(Adapter.toClassic(context.getSelf()), Misaddressed.class);
-        events.subscribe(Adapter.toClassic(context.getSelf()), QuarantinedBy.class);
+        events.subscribe(arteryEvents, Contacted.class);
+        events.subscribe(arteryEvents, Misaddressed.class);
+        events.subscribe(arteryEvents, QuarantinedBy.class);
     }
 
     /** Looks for the ring and its cluster until the host's nodes can start, and then switches to {@link #joined}. */
@@ -280,9 +284,7 @@ public final class ClusterFormation {
                 .onMessage(RingSeen.class, seen -> state.apply(new Nodes(seen, nodes.isServing())))
                 .onMessage(NodeEvent.class, seen -> onNodeEvent(seen.event(), nodes, state))
                 .onMessage(Init.class, init -> onInit(init, nodes))
-                .onMessage(Contacted.class, contacted -> onContacted(contacted, nodes))
-                .onMessage(Misaddressed.class, request -> onMisaddressed(request, nodes))
-                .onMessage(QuarantinedBy.class, other -> onQuarantined(other, nodes))
+                .onMessage(ArteryEvent.class, seen -> onArteryEvent(seen.event(), nodes))
                 .onMessage(Removed.class, this::onRemoved)
                 .onMessage(ClientsListed.class, this::onClients);
     }
@@ -360,9 +362,7 @@ public final class ClusterFormation {
             announceOfferIfChanged(previousOffer, nodes);
             return false;
         }
-        Adapter.toClassic(context.getSystem())
-                .getEventStream()
-                .unsubscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
+        Adapter.toClassic(context.getSystem()).getEventStream().unsubscribe(arteryEvents, Contacted.class);
         context.getLog().info("joined the ring {}", founder.ring());
         host.tell(Joined.INSTANCE);
         savePeersAndIdentity(nodes, previousOffer);
@@ -470,27 +470,32 @@ public final class ClusterFormation {
         return Behaviors.same();
     }
 
-    /** Greets a host that connects to this one. It may belong to a ring that still counts this address as a member. */
-    private Behavior<Command> onContacted(Contacted contacted, Nodes nodes) {
-        if (founder.offer().isPresent() && !peers.heardHosts().contains(contacted.from())) {
-            greet(contacted.from(), nodes);
+    private Behavior<Command> onArteryEvent(HandshakeSerializer.Event event, Nodes nodes) {
+        var from = SeedList.addressOf(event.from());
+        if (event instanceof Contacted) {
+            onContacted(from, nodes);
+        } else if (event instanceof Misaddressed request) {
+            onMisaddressed(from, SeedList.addressOf(request.to()), nodes);
+        } else if (event instanceof QuarantinedBy) {
+            conflicts.onQuarantined(from, answerFor(from, nodes));
         }
         return Behaviors.same();
+    }
+
+    /** Greets a host that connects to this one. It may belong to a ring that still counts this address as a member. */
+    private void onContacted(String from, Nodes nodes) {
+        if (founder.offer().isPresent() && !peers.heardHosts().contains(from)) {
+            greet(from, nodes);
+        }
     }
 
     /** Tells the requesting host that the address it has used is an alias of this host's listen address. */
-    private Behavior<Command> onMisaddressed(Misaddressed request, Nodes nodes) {
-        if (request.from().equals(peers.self())) {
-            peers.seeds().recordAlias(request.to(), peers.self());
+    private void onMisaddressed(String from, String alias, Nodes nodes) {
+        if (from.equals(peers.self())) {
+            peers.seeds().recordAlias(alias, peers.self());
         } else {
-            send(request.from(), /* isAnswer= */ false, request.to(), nodes);
+            send(from, /* isAnswer= */ false, alias, nodes);
         }
-        return Behaviors.same();
-    }
-
-    private Behavior<Command> onQuarantined(QuarantinedBy other, Nodes nodes) {
-        conflicts.onQuarantined(other, answerFor(other.from(), nodes));
-        return Behaviors.same();
     }
 
     private Behavior<Command> onRemoved(Removed removed) {

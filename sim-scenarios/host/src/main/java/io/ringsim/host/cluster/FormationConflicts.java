@@ -8,7 +8,6 @@ import io.ringsim.host.cluster.ClusterFormation.Exit;
 import io.ringsim.host.cluster.ClusterFormation.Progress;
 import io.ringsim.host.cluster.ClusterFormation.Refused;
 import io.ringsim.host.cluster.ClusterFormation.Rejoin;
-import io.ringsim.host.cluster.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.host.cluster.HostGreeting.Standing;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
@@ -123,12 +122,11 @@ final class FormationConflicts {
      * Restarts this host if a member keeps it quarantined, because only a restart ends a quarantine. If two sides have
      * quarantined each other, the side that reaches no majority restarts first.
      */
-    void onQuarantined(QuarantinedBy other, HostGreeting localGreeting) {
-        if (!peers.settings().isGuest() && peers.otherMembers().contains(other.from())) {
+    void onQuarantined(String other, HostGreeting localGreeting) {
+        if (!peers.settings().isGuest() && peers.otherMembers().contains(other)) {
             boolean isMajority =
                     2 * localGreeting.reachable() > localGreeting.members().size();
-            rejoinOnceCertain(
-                    other.from() + " has quarantined this host", isMajority ? LAST_RESORT_AFTER : CERTAIN_AFTER);
+            rejoinOnceCertain(other + " has quarantined this host", isMajority ? LAST_RESORT_AFTER : CERTAIN_AFTER);
         }
     }
 

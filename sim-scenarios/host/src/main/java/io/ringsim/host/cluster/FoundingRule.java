@@ -30,7 +30,7 @@ record FoundingRule(
         boolean isGuest) {
     /**
      * The maximum total length of the founders' tokens. A greeting contains the sender's tokens and those of its
-     * proposal, and must fit into the 128 KiB that {@link FrameGuard} accepts from a host outside the cluster.
+     * proposal, and must fit into the 128 KiB that {@code FrameGuard} accepts from a host outside the cluster.
      */
     private static final int TOKEN_CHARS_MAX = 60_000;
 

@@ -31,7 +31,8 @@ public final class RunTimes {
     private static final long SUPERSEDED = 999_999_999_999L;
 
     /** A line of the file: {@code id host saved seenAt}. The first line is this host's, the others are peers'. */
-    private static final Pattern LINE = Pattern.compile("(\\w+) (\\S+) (\\d{1,18}) (\\d{1,18})");
+    private static final Pattern LINE =
+            Pattern.compile("(\\w+) (\\S+) (\\d{1,18}) (\\d{1,18})(?: \\d+)?"); // earlier builds wrote a fifth column
 
     /**
      * The part of a greeting with the counters.
@@ -137,8 +138,8 @@ public final class RunTimes {
         ticks = Math.max(ticks, saved + 1);
         var lines = new ArrayList<String>();
         lines.add(id + " " + host + " " + ticks + " 0");
-        peers.forEach((peerId, peer) -> lines.add(
-                peerId + " " + peer.host() + " " + peer.saved() + " " + peer.seenAt()));
+        peers.forEach(
+                (peerId, peer) -> lines.add(peerId + " " + peer.host() + " " + peer.saved() + " " + peer.seenAt()));
         file.write(lines);
         saved = ticks;
     }

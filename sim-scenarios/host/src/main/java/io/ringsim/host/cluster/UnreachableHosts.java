@@ -7,6 +7,8 @@ import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
+import io.ringsim.host.internals.ArteryAssociations;
+import io.ringsim.host.internals.ClusterInternals;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;

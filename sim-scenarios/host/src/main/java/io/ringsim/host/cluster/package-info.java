@@ -1,5 +1,5 @@
 /**
- * Forms one Akka cluster from the hosts of a ring, and protects Artery's port. Start with
+ * Forms one Akka cluster from the hosts of a ring. Start with
  * {@link io.ringsim.host.cluster.ClusterFormation}.
  */
 @API(status = API.Status.INTERNAL)

@@ -1,7 +1,7 @@
 package io.ringsim.host.disk;
 
-import io.ringsim.input.Source;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.input.Source;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.PlatformFiles;

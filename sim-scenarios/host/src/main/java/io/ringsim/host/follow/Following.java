@@ -9,9 +9,8 @@ import java.util.Optional;
  *
  * @param removeAfter how long a node may be down before it is replaced or removed
  * @param successorTimeout how long a member that stops waits for a new one, if a quorum depends on it
- * @param repairs when each node repairs its primary ranges
  */
-public record Following(Volumes volumes, Duration removeAfter, Duration successorTimeout, RepairSchedule repairs) {
+public record Following(Volumes volumes, Duration removeAfter, Duration successorTimeout) {
     /** Whether a member gets its data directory back after a restart. */
     public enum Volumes {
         PERSISTENT,

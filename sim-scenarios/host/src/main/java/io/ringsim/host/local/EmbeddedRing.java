@@ -29,6 +29,7 @@ import io.ringsim.host.disk.DataFormat;
 import io.ringsim.host.disk.DirectoryIdentities;
 import io.ringsim.host.disk.HostDirectory;
 import io.ringsim.host.disk.HostDisks;
+import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
@@ -117,6 +118,9 @@ public final class EmbeddedRing implements AutoCloseable {
     private final StatementRules statements = new StatementRules();
     /** The highest node number that has been used. Numbers are not reused. */
     private int lastNumber;
+
+    /** Whether the nodes have recorded a repair while the clock was advanced. */
+    private boolean hasRepairedAhead;
 
     private EmbeddedRing(
             RingLayout layout,
@@ -561,6 +565,11 @@ public final class EmbeddedRing implements AutoCloseable {
                     restart(node);
                 }
             }
+            // A repair time in the future would release the tombstones of a later test without a repair.
+            if (hasRepairedAhead && Clock.of(system).offset().isZero()) {
+                running.keySet().forEach(this::repairIfReplicasAreUp);
+                hasRepairedAhead = false;
+            }
         }
     }
 
@@ -772,17 +781,38 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** Flushes the memtables of all running nodes, like {@code nodetool flush}. */
     public synchronized void flush() {
-        maintain(RingHost.MaintenanceTask.FLUSH);
+        maintain(running.keySet(), RingHost.MaintenanceTask.FLUSH);
     }
 
-    /** Flushes all running nodes and runs a major compaction, which purges the tombstones older than {@code gc_grace_seconds}. */
+    /**
+     * Repairs the ring, and then flushes and compacts all running nodes. That purges the tombstones older than
+     * {@code gc_grace_seconds}. Nothing is repaired while a node is paused or slow, and a node does not repair its
+     * primary ranges while one of their replicas is down. Ranges that are not repaired keep their tombstones.
+     */
     public synchronized void compact() {
-        flush();
-        maintain(RingHost.MaintenanceTask.COMPACT);
+        compact(running.keySet().stream().map(EmbeddedRing::numberOf).toList());
     }
 
-    private void maintain(RingHost.MaintenanceTask task) {
-        for (var node : running.keySet()) {
+    /** Does the same as {@link #compact()}, but flushes and compacts only these nodes. */
+    public synchronized void compact(Collection<Integer> numbers) {
+        var selected = numbers.stream().map(this::node).toList();
+        if (faults.delays().isEmpty()) {
+            hasRepairedAhead |= !Clock.of(system).offset().isZero();
+            running.keySet().forEach(this::repairIfReplicasAreUp);
+        }
+        maintain(selected, RingHost.MaintenanceTask.FLUSH);
+        maintain(selected, RingHost.MaintenanceTask.COMPACT);
+    }
+
+    private void repairIfReplicasAreUp(NodeId node) {
+        var outcome = join(host.operate(RepairSchedule.request(node)).outcome());
+        if (!(outcome instanceof Operation.Completed) && outcome.cause() != Operation.Cause.NODE_DOWN) {
+            throw new IllegalStateException(node + " cannot repair: " + outcome.reason());
+        }
+    }
+
+    private void maintain(Collection<NodeId> selected, RingHost.MaintenanceTask task) {
+        for (var node : selected) {
             if (join(HostQueries.maintain(host, node, task)) instanceof Maintenance.Failed failure) {
                 throw new IllegalStateException(
                         node + " cannot " + task.name().toLowerCase(Locale.ROOT) + ": " + failure.reason());

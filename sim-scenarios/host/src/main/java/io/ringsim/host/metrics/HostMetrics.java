@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * A snapshot of a host's metrics.
@@ -35,6 +36,9 @@ public record HostMetrics(
      * @param diskError the reason why the disk currently rejects writes, if it does
      * @param quarantined the tables that are not served, each with the reason
      * @param lostAtReplay descriptions of the corrupt commit log sections that were skipped at the start
+     * @param unrepaired for each table, the longest time since one of the node's ranges began a repair that completed
+     *     with all replicas. A range without such a repair counts from when the node got it. Omits the tables that purge
+     *     tombstones by time alone
      */
     public record Store(
             long freeBytes,
@@ -54,8 +58,9 @@ public record HostMetrics(
             long diskFailures,
             Optional<String> diskError,
             SortedMap<TableId, String> quarantined,
-            List<String> lostAtReplay) {
-        public static Store of(StoreMetrics store) {
+            List<String> lostAtReplay,
+            SortedMap<TableId, Duration> unrepaired) {
+        public static Store of(StoreMetrics store, SortedMap<TableId, Duration> unrepaired) {
             var work = store.work();
             return new Store(
                     store.freeBytes(),
@@ -75,7 +80,8 @@ public record HostMetrics(
                     work.failures(),
                     work.refusal(),
                     store.quarantined(),
-                    store.leftOut().stream().map(Object::toString).toList());
+                    store.leftOut().stream().map(Object::toString).toList(),
+                    Collections.unmodifiableSortedMap(unrepaired));
         }
     }
 
@@ -100,6 +106,16 @@ public record HostMetrics(
         down = List.copyOf(down);
         clients = Collections.unmodifiableSortedMap(new TreeMap<>(clients));
         peers = List.copyOf(peers);
+    }
+
+    /** Returns the longest {@link Store#unrepaired} time of each table on this host. */
+    public SortedMap<TableId, Duration> unrepaired() {
+        var longest = new TreeMap<TableId, Duration>();
+        for (var store : stores.values()) {
+            store.unrepaired()
+                    .forEach((table, time) -> longest.merge(table, time, BinaryOperator.maxBy(Duration::compareTo)));
+        }
+        return longest;
     }
 
     /** Returns metrics that cover only streaming. */

@@ -101,6 +101,7 @@ public enum Profile {
     public EngineSettings withImprovements(EngineSettings engine) {
         return engine.withStreamsSurviveSchemaChanges(has(Improvement.STREAMS_SURVIVE_SCHEMA_CHANGES))
                 .withKeepsTombstonesForStreams(has(Improvement.KEEPS_TOMBSTONES_FOR_STREAMS))
+                .withPurgesAfterRepair(has(Improvement.PURGES_AFTER_REPAIR))
                 .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
     }
 

@@ -446,4 +446,19 @@ class HostConfigTest {
                     .withMessageContainingAll("h1-2", "Restore the previous");
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "listen-address = \"::1\"",
+                "listen-address = \"[2001:db8::1]\"",
+                "listen-address = \"fe80::1%eth0\"",
+                "seeds = [\"[::1]:25520\"]",
+                "seeds = [\"2001:db8::1:25520\"]"
+            })
+    void theErrorForAnIpv6AddressSaysThatOnlyIpv4IsSupported(String setting) {
+        assertThatExceptionOfType(BadInputException.class)
+                .isThrownBy(() -> read("ringsim.host { name = h1, seeds = [\"127.0.0.1:25520\"], " + setting + " }"))
+                .withMessageContainingAll(setting.split(" ", -1)[0], "only IPv4 is supported");
+    }
 }

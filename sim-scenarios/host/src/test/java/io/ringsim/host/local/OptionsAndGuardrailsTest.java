@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.BatchType;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
 import io.ringsim.cql.server.Passwords;
+import io.ringsim.operation.Repair;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +151,13 @@ class OptionsAndGuardrailsTest {
                 .isInstanceOfSatisfying(
                         ReadFailureException.class,
                         failure -> assertThat(failure.getReasonMap().values()).containsExactly(1));
-        assertThat(session.execute(select).all()).as("after gc_grace_seconds").isEmpty();
+        assertThatThrownBy(() -> session.execute(select))
+                .as("before a repair")
+                .isInstanceOf(ReadFailureException.class);
+        ring.operate(Repair.of("n1").withKeyspaces("k"));
+        assertThat(session.execute(select).all())
+                .as("after gc_grace_seconds and a repair")
+                .isEmpty();
     }
 
     @Test

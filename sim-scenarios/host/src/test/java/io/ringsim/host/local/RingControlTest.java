@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.server.Passwords;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.ring.NodeId;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -190,8 +191,14 @@ class RingControlTest {
     }
 
     @Test
-    void aRowReturnsIfItsTombstoneIsPurgedWhileAReplicaIsDown() throws Exception {
+    void aRowStaysDeletedAlthoughAReplicaIsDownForLongerThanGcGrace() throws Exception {
         try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
+            // An earlier test has repaired the ring at a time that is now in the future.
+            ring.advanceClock(Duration.ofDays(30));
+            ring.compact();
+            ring.resetClock();
+            ring.recover();
+
             try (var session = connect(ring)) {
                 session.execute("UPDATE k.t SET v = 1 WHERE id IN (1, 2)");
             }
@@ -204,8 +211,33 @@ class RingControlTest {
             ring.restart(3);
 
             try (var session = connect(ring)) {
-                assertThat(column(session, "SELECT id FROM k.t")).containsExactly(1);
+                assertThat(column(session, "SELECT id FROM k.t")).isEmpty();
             }
         }
+    }
+
+    @Test
+    void aCompactionRepairsFirstAndSoPurgesOldTombstonesUnlessANodeIsPaused() throws Exception {
+        try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
+            ring.runScript("test", "DELETE FROM t WHERE id IN (1, 2, 3, 4, 5, 6, 7, 8, 9)", "k");
+            ring.advanceClock(Duration.ofDays(11));
+
+            ring.pause(3);
+            ring.compact();
+            assertThat(sstables(ring).subList(0, 2)).containsOnly(1);
+
+            ring.resume(3);
+            ring.compact(List.of(1));
+            assertThat(sstables(ring).subList(0, 2)).containsExactly(0, 1);
+
+            ring.compact();
+            assertThat(sstables(ring)).containsOnly(0);
+        }
+    }
+
+    private static List<Integer> sstables(EmbeddedRing ring) {
+        return ring.host().state().toCompletableFuture().join().metrics().stores().values().stream()
+                .map(HostMetrics.Store::sstables)
+                .toList();
     }
 }

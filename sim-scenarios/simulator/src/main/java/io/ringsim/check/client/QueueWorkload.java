@@ -155,7 +155,8 @@ final class QueueWorkload implements SideWorkload {
         var row = isInsert
                 ? Row.of(clusteringOf(number), Cell.live(COLUMN, lastTimestamp, Bytes.ofLong(number)))
                 : Row.deleted(clusteringOf(number), new Deletion(lastTimestamp, nowSeconds()));
-        var mutation = Mutation.of(workload.table(), Partition.of(queue.key(), row));
+        var mutation =
+                Mutation.of(workload.table(), Partition.of(queue.key(), row)).datedAt(nowSeconds());
         return new Ask(replyTo -> new ClientCommand.Write(mutation, ConsistencyLevel.QUORUM, replyTo), written -> {
             var write = new QueueRows.Write(request, checks.now(), writeTimestamp);
             if (isInsert) {

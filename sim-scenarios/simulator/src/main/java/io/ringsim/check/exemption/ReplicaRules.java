@@ -73,7 +73,10 @@ public final class ReplicaRules {
         if (hazard.isPresent()) {
             return history.allowsDocumentedLoss() ? hazard : Optional.empty();
         }
+        // If the only replica that acknowledged the write has lost it, no hint is due to that replica.
+        boolean wasOnlyHolder = List.of(replica).equals(List.copyOf(write.acknowledgedBy()));
         return unsyncedWrite(write, replica)
+                .or(() -> wasOnlyHolder ? lostDisk(write, replica) : Optional.empty())
                 .or(() -> rejectedWrite(write, replica))
                 .or(() -> hintsDisabled(write, replica))
                 .or(() -> expiredHint(write, replica))
@@ -159,10 +162,22 @@ public final class ReplicaRules {
             }
         }
         return lostBatchlog(batch)
+                .or(() -> expiredBatch(batch))
                 .or(() -> parts.stream()
                         .filter(part -> !part.isOnReplica(history))
                         .flatMap(part -> lostPart(part).stream())
                         .findFirst());
+    }
+
+    /** Excuses a batch that is old enough for its batchlog entry or its hints to have expired, if any have. */
+    private Optional<Exemption> expiredBatch(AcknowledgedWrite batch) {
+        var age = ring.now().minus(batch.began());
+        boolean isOld = ring.design().rowTables().stream()
+                .anyMatch(table -> table.id().equals(batch.partition().table())
+                        && table.gcGrace().compareTo(age) < 0);
+        return Rule.LOST_BATCHLOG.when(
+                isOld && ring.coordinatorReports().expiredHints() > 0,
+                "writes have expired after gc_grace, before a replica had them");
     }
 
     /**
@@ -286,14 +301,16 @@ public final class ReplicaRules {
 
     /**
      * Excuses a replica whose hints may have expired, if the repair that had to replace them did not complete. The run
-     * already reports the failure of that repair.
+     * already reports the failure of that repair. Nor can a repair bring a write of which no copy has survived.
      */
     private Optional<Exemption> expiredHint(AcknowledgedWrite write, NodeId replica) {
-        if (ring.coordinatorReports().expiredHints() == 0
-                || history.processes().wasResponsive(replica, Duration.ZERO, ring.now())) {
+        if (ring.coordinatorReports().expiredHints() == 0) {
             return Optional.empty();
         }
-        return RefillRules.unfinishedRepair(ring, allReplicasOfRun(write), write.began());
+        var unfinishedRepair = history.processes().wasResponsive(replica, Duration.ZERO, ring.now())
+                ? Optional.<Exemption>empty()
+                : RefillRules.unfinishedRepair(ring, allReplicasOfRun(write), write.began());
+        return unfinishedRepair.or(() -> write.isOnReplica(history) ? Optional.empty() : noSurvivingCopy(write));
     }
 
     /** Excuses a replica whose hint was destroyed, either in the coordinator's memory or on a disk. */
@@ -521,7 +538,7 @@ public final class ReplicaRules {
 
     /**
      * Excuses a repair if no replica may have had the write any more: the nodes that had it have died, were not real
-     * replicas, lost it in a power loss, or were displaced by a bootstrap or an alter.
+     * replicas, lost it in a power loss or with their disk, or were displaced by a bootstrap or an alter.
      */
     private Optional<Exemption> noSurvivingCopy(AcknowledgedWrite write) {
         var holders = write.acknowledgedBy().isEmpty() ? write.sentTo() : write.acknowledgedBy();
@@ -534,7 +551,7 @@ public final class ReplicaRules {
         }
         Optional<Exemption> lost = Optional.empty();
         for (var node : holders) {
-            var lostOnNode = unsyncedWrite(write, node);
+            var lostOnNode = unsyncedWrite(write, node).or(() -> lostDisk(write, node));
             boolean stillHasWrite = lostOnNode.isEmpty()
                     && write.acknowledgedBy().contains(node)
                     && wasReplica(write, node, Duration.ZERO);

@@ -60,9 +60,19 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     }
 
     static Optional<ClockSkew> generate(FaultDraw faultDraw) {
-        var skew = Duration.ofMillis((long) faultDraw.pickLogUniform(RANDOM_SKEW_MILLIS_MIN, RANDOM_SKEW_MILLIS_MAX));
+        long millis = (long) faultDraw.pickLogUniform(RANDOM_SKEW_MILLIS_MIN, RANDOM_SKEW_MILLIS_MAX);
+        var skew = Duration.ofMillis(Math.min(
+                millis, Math.max(1, greatestOffsetFor(faultDraw.gcGrace()).toMillis())));
         return Optional.of(new ClockSkew(
                 faultDraw.pickNode(), faultDraw.nextBoolean() ? skew : skew.negated(), faultDraw.duration()));
+    }
+
+    /**
+     * Returns the greatest random offset of a clock. Deleted rows stay deleted only while clocks differ by less than half
+     * of {@code gc_grace}, and a timestamp and a tombstone can each depend on two clocks with opposite offsets.
+     */
+    public static Duration greatestOffsetFor(Duration gcGrace) {
+        return gcGrace.dividedBy(10);
     }
 
     @Override

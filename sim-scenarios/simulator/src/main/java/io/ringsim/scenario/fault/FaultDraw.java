@@ -78,6 +78,10 @@ public final class FaultDraw {
                         || step.action().equals(new Start(node)));
     }
 
+    Duration gcGrace() {
+        return scenario.model().gcGrace();
+    }
+
     MembershipKind membership() {
         return scenario.membership();
     }

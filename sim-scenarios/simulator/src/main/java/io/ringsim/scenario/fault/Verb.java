@@ -71,6 +71,9 @@ public enum Verb {
     SYNC_REQ(Use.REPAIRS),
     SYNC_RSP(Use.REPAIRS),
     FAILURE_RSP(Use.REPAIRS),
+    REPAIR_STATE_REQ(Use.REPAIR_RECORDS),
+    REPAIR_STATE_RSP(Use.REPAIR_RECORDS),
+    REPAIR_RECORD_REQ(Use.REPAIR_RECORDS),
     GOSSIP_DIGEST_SYN(Use.GOSSIP, "Syn"),
     GOSSIP_DIGEST_ACK(Use.GOSSIP, "Ack"),
     GOSSIP_DIGEST_ACK2(Use.GOSSIP, "Ack2"),
@@ -116,6 +119,8 @@ public enum Verb {
         CLUSTER,
         METADATA,
         REPAIRS,
+        /** The steps of a repair that release tombstones. */
+        REPAIR_RECORDS,
         /** The transfer of hints during a decommission. */
         DEPARTURES,
         /** The request for a bootstrap token in Cassandra 0.6. */
@@ -262,6 +267,7 @@ public enum Verb {
                     case CLUSTER -> scenario.membership() == MembershipKind.CLUSTER;
                     case METADATA -> changesSchema || (hasStreaming && usesLogForTopology);
                     case REPAIRS -> operations.contains(OperationKind.REPAIR);
+                    case REPAIR_RECORDS -> operations.contains(OperationKind.REPAIR) && usesLogForTopology;
                     case DEPARTURES -> operations.contains(OperationKind.DECOMMISSION);
                     case TOKENS -> isVersion06 && operations.contains(OperationKind.BOOTSTRAP);
                     case TRACING -> false;

@@ -10,7 +10,6 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Setting;
 import io.ringsim.host.setting.SettingTable;
-import io.ringsim.operation.OperationKind;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -19,9 +18,12 @@ import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.fault.ClockSkew;
+import io.ringsim.workload.ClientPolicy;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -69,14 +71,11 @@ public final class ConfigurationGenerator {
 
     private static final double SECOND_DATACENTER_PROBABILITY = 0.25;
     private static final double DENSE_SECOND_DATACENTER_PROBABILITY = 0.1;
-    private static final double SHORT_GC_GRACE_PROBABILITY = 0.12;
+    private static final double SHORT_GC_GRACE_PROBABILITY = 0.3;
 
-    /** The operations during which a replica is down. */
-    private static final List<OperationKind> OUTAGES =
-            List.of(OperationKind.RESTART, OperationKind.REPLACE, OperationKind.REMOVE, OperationKind.ASSASSINATE);
-
-    /** The faults that neither lose nor delay a write. */
-    private static final List<String> HARMLESS_TO_WRITES = List.of("corrupt-message", "duplicate");
+    private static final List<Integer> GC_GRACES_PER_PERIOD = List.of(4, 6, 12);
+    /** Tombstones and writes are dated in whole seconds, so half of a shorter time would leave no room for skew. */
+    private static final int GC_GRACE_SECONDS_MIN = 2;
 
     /**
      * The settings that are set to their first sample value in a run with a short {@code gc_grace}. With those values,
@@ -182,27 +181,17 @@ public final class ConfigurationGenerator {
     }
 
     /**
-     * Shortens {@code gc_grace} so that nodes purge tombstones during the run. Deleted data may legitimately return if
-     * a replica gets a write later than {@code gc_grace} after a deletion, so this method also removes the random
-     * faults, outages and clock skew that could cause such a write.
-     *
-     * <p>Returns the scenario unchanged if it has explicit steps or a fixed clock skew, or if its storage engine does
-     * not keep tombstones for running streams.
+     * Shortens {@code gc_grace} to a part of the period of the faults, so that nodes purge tombstones during the run, and
+     * {@link AbsenceGenerator} adds an absence that outlasts it. Keeps the timestamps of the clients within the guarantee.
      */
     private static Scenario withShortGcGrace(Scenario scenario, List<String> drawnKeys, Randomness random) {
-        boolean hasFixedSkew = !drawnKeys.contains(CLOCK_SKEW)
-                && scenario.workloads().stream()
-                        .anyMatch(workload -> !workload.clockSkew().isZero());
-        boolean survivesSlowStreams = scenario.model().tuning().engine().keepsTombstonesForStreams();
-        if (!scenario.timeline().isEmpty() || hasFixedSkew || !survivesSlowStreams) {
+        if (!AbsenceGenerator.appliesTo(scenario)) {
             return scenario;
         }
-
-        var purgingScenario = withWorkloads(scenario, workload -> workload.withClockSkew(Duration.ZERO))
-                .withModel(scenario.model().withGcGrace(Duration.ofSeconds(1 + random.nextInt(2))))
-                .withRandomSteps(
-                        scenario.operations().flatMap(operations -> operations.filterKinds(name -> !isOutage(name))),
-                        scenario.faults().flatMap(faults -> faults.filterKinds(HARMLESS_TO_WRITES::contains)));
+        long seconds = scenario.faults().orElseThrow().span().toSeconds() / random.pick(GC_GRACES_PER_PERIOD);
+        var gcGrace = Duration.ofSeconds(Math.max(GC_GRACE_SECONDS_MIN, seconds));
+        var purgingScenario = withWorkloads(scenario, workload -> withCurrentTimestamps(workload, gcGrace))
+                .withModel(scenario.model().withGcGrace(gcGrace));
         for (var setting : PURGE_SETTINGS) {
             if (drawnKeys.contains(setting.name())) {
                 purgingScenario = withSetting(purgingScenario, setting.name(), samples -> samples.get(0));
@@ -211,8 +200,13 @@ public final class ConfigurationGenerator {
         return purgingScenario;
     }
 
-    private static boolean isOutage(String operation) {
-        return OperationKind.findByName(operation).filter(OUTAGES::contains).isPresent();
+    /** Limits the skew, and removes the application's retries, which repeat a timestamp after a timeout. */
+    private static Workload withCurrentTimestamps(Workload workload, Duration gcGrace) {
+        var policy = workload.policy();
+        return workload.withClockSkew(
+                        Collections.min(List.of(workload.clockSkew(), ClockSkew.greatestOffsetFor(gcGrace))))
+                .withPolicy(new ClientPolicy(
+                        policy.routing(), policy.coordinators(), policy.retries(), /* applicationRetries= */ 0));
     }
 
     /** Adds a datacenter of two or three hosts, with the racks and the number of tokens of the first datacenter. */

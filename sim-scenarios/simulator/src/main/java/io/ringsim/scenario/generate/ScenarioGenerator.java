@@ -83,10 +83,13 @@ public final class ScenarioGenerator {
                 .map(settings -> new FaultGenerator(withOperations, settings, faultRandom).generate())
                 .orElse(List.of());
         var withFaults = withSteps(withOperations, faults);
-        return scenario.faults()
+        var withBitRot = scenario.faults()
                 .map(settings -> BitRotGenerator.addTo(withFaults, settings, random.fork("bit rot")))
-                .orElse(withFaults)
-                .withRandomSteps(Optional.empty(), Optional.empty());
+                .orElse(withFaults);
+        var withAbsence = AbsenceGenerator.appliesTo(scenario)
+                ? AbsenceGenerator.addTo(withBitRot, scenario.faults().orElseThrow(), random.fork("absence"))
+                : withBitRot;
+        return withAbsence.withRandomSteps(Optional.empty(), Optional.empty());
     }
 
     /**

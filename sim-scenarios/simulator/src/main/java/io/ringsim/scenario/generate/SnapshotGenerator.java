@@ -48,7 +48,10 @@ final class SnapshotGenerator {
         var at = RandomChoices.pickTime(settings.from(), settings.until(), random);
         var tag = "random-" + node;
         steps.addRetried(at, steps.request(SNAPSHOT, node, "tag", tag));
-        if (random.nextBoolean()) {
+        // A loaded snapshot brings back the rows whose tombstones have been purged, as guarantees.md says.
+        boolean mayPurge =
+                scenario.model().gcGrace().compareTo(scenario.limits().virtual()) < 0;
+        if (random.nextBoolean() && !mayPurge) {
             // Only a workload's table is loaded: loading a table that steps truncate would bring its rows back.
             var load = steps.request(
                     LOAD_SNAPSHOT, node, "tag", tag, "keyspace", table.keyspace(), "table", table.table());

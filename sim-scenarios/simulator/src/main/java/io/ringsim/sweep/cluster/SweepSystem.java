@@ -7,7 +7,7 @@ import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.remote.RemoteTransportException;
 import com.typesafe.config.ConfigFactory;
-import io.ringsim.host.cluster.GuardedClusterProvider;
+import io.ringsim.host.internals.GuardedClusterProvider;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.streaming.channel.SharedSecret;

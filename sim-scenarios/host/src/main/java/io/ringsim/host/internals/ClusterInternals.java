@@ -1,4 +1,4 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
@@ -12,12 +12,12 @@ import akka.cluster.InternalClusterAction;
 import java.util.concurrent.TimeUnit;
 import scala.concurrent.duration.FiniteDuration;
 
-/** The actions of Akka Cluster that {@link UnreachableHosts} needs, and for which Akka has no public API. */
-final class ClusterInternals {
+/** The actions of Akka Cluster that {@code UnreachableHosts} needs, and for which Akka has no public API. */
+public final class ClusterInternals {
     private ClusterInternals() {}
 
     /** Asks a member to admit this host, which {@code Cluster.join} does only before the host has joined. */
-    static void sendJoin(Cluster cluster, Address member) {
+    public static void sendJoin(Cluster cluster, Address member) {
         var self = cluster.selfMember();
         var join = new InternalClusterAction.Join(self.uniqueAddress(), self.roles(), self.appVersion());
         cluster.system()
@@ -31,7 +31,7 @@ final class ClusterInternals {
      * <p>Akka has no message that triggers the actions. However, its cluster daemon evaluates the content of a gossip
      * envelope on the daemon's own thread, and ignores an empty result, so the actions run as that content.
      */
-    static void runLeaderActions(Cluster cluster) {
+    public static void runLeaderActions(Cluster cluster) {
         var self = cluster.selfUniqueAddress();
         var daemon = (ActorRefWithCell) cluster.clusterCore();
         var envelope = GossipEnvelope.apply(

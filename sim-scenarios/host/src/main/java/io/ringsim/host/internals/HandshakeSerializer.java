@@ -1,6 +1,7 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import akka.actor.Address;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.artery.OutboundHandshake;
 import akka.remote.artery.Quarantined;
@@ -13,23 +14,28 @@ import java.io.NotSerializableException;
  *
  * <p>Artery only connects to a host under exactly its {@code listen-address}. A host that knows a seed by another name,
  * or by its IP address, therefore reaches it with nothing but a handshake request. That request has the sender's
- * address, so {@link ClusterFormation} can greet the sender and tell it the right address. Akka has no other hook for it.
+ * address, so {@code ClusterFormation} can greet the sender and tell it the right address. Akka has no other hook for it.
  */
 public final class HandshakeSerializer extends SerializerWithStringManifest {
     /** The Akka setting that installs this class. */
     public static final String SETTING = "akka.actor.serializers.artery";
 
+    /** An event that this class publishes on the event stream. */
+    public sealed interface Event extends DeadLetterSuppression {
+        Address from();
+    }
+
     /** Another host has an Artery connection to this host. Published repeatedly while the connection is in use. */
-    record Contacted(String from) implements ClusterFormation.Command {}
+    public record Contacted(Address from) implements Event {}
 
     /** A host, possibly this one, has tried to reach this host under another address. */
-    record Misaddressed(String from, String to) implements ClusterFormation.Command {}
+    public record Misaddressed(Address from, Address to) implements Event {}
 
     /**
      * Another host drops all messages of this process. Published repeatedly while this host sends messages to that
      * host. Akka's own event is not sufficient, because it is not published if both hosts have quarantined each other.
      */
-    record QuarantinedBy(String from) implements ClusterFormation.Command {}
+    public record QuarantinedBy(Address from) implements Event {}
 
     private final ExtendedActorSystem system;
     private final ArteryMessageSerializer artery;
@@ -59,8 +65,7 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
     public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
         var message = artery.fromBinary(bytes, manifest);
         if (message instanceof Quarantined notice && notice.to().uid() == system.uid()) {
-            system.eventStream()
-                    .publish(new QuarantinedBy(SeedList.addressOf(notice.from().address())));
+            system.eventStream().publish(new QuarantinedBy(notice.from().address()));
         }
         return message instanceof OutboundHandshake.HandshakeReq request ? onRequest(request) : message;
     }
@@ -71,9 +76,9 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
         var from = request.from().address();
         if (request.to().equals(self)) {
             ArteryAssociations.of(system).ifPresent(associations -> associations.reconnectIfRestarted(request.from()));
-            system.eventStream().publish(new Contacted(SeedList.addressOf(from)));
+            system.eventStream().publish(new Contacted(from));
         } else if (differsOnlyInHost(request.to(), self)) {
-            system.eventStream().publish(new Misaddressed(SeedList.addressOf(from), SeedList.addressOf(request.to())));
+            system.eventStream().publish(new Misaddressed(from, request.to()));
             if (!from.equals(self)) {
                 // Artery would log a warning for each retry. Its reply does not complete the misaddressed handshake.
                 return new OutboundHandshake.HandshakeReq(request.from(), self);

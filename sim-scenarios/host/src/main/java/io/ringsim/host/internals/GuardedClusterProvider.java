@@ -1,4 +1,4 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import akka.actor.ActorSystem;
 import akka.actor.BootstrapSetup;

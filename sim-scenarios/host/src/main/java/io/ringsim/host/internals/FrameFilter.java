@@ -1,7 +1,7 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
-import static io.ringsim.host.cluster.FramingValidator.LENGTH_BYTES;
-import static io.ringsim.host.cluster.FramingValidator.MIN_FRAME_BYTES;
+import static io.ringsim.host.internals.FramingValidator.LENGTH_BYTES;
+import static io.ringsim.host.internals.FramingValidator.MIN_FRAME_BYTES;
 
 import akka.util.ByteString;
 import io.ringsim.network.guard.ByteQueue;

@@ -3,13 +3,13 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Rejection;
 import java.io.IOException;
 
-/** Thrown when the rows of a partition read exceed the limit in bytes. */
-public final class ReadTooLargeException extends IOException {
+/** Thrown when a healthy table rejects a request: a read that is too large, or a write that is too old. */
+public final class RejectedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Rejection.ReadTooLarge rejection;
+    private final transient Rejection rejection;
 
-    ReadTooLargeException(Rejection.ReadTooLarge rejection) {
+    RejectedException(Rejection rejection) {
         super(rejection.toString());
         this.rejection = rejection;
     }

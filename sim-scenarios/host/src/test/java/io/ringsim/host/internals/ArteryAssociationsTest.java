@@ -1,4 +1,4 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

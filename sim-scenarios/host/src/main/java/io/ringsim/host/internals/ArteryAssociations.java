@@ -1,4 +1,4 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
@@ -20,7 +20,7 @@ import scala.collection.immutable.Map;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Access to Artery's registry of associations. Akka removes an association only hours after it was quarantined. */
-final class ArteryAssociations {
+public final class ArteryAssociations {
     private static final AkkaField REGISTRY = AkkaField.of(ArteryTransport.class, "associationRegistry");
     private static final AkkaField BY_ADDRESS = AkkaField.of(AssociationRegistry.class, "associationsByAddress");
     private static final AkkaField BY_UID = AkkaField.of(AssociationRegistry.class, "associationsByUid");
@@ -41,7 +41,7 @@ final class ArteryAssociations {
     }
 
     /** Returns the associations of an actor system, or empty if it does not use Artery. */
-    static Optional<ArteryAssociations> of(ExtendedActorSystem system) {
+    public static Optional<ArteryAssociations> of(ExtendedActorSystem system) {
         if (system.provider() instanceof RemoteActorRefProvider remote
                 && remote.transport() instanceof ArteryTransport artery) {
             return Optional.of(new ArteryAssociations(artery));
@@ -99,7 +99,7 @@ final class ArteryAssociations {
      * messages. Artery reconnects on the next message.
      */
     @SuppressWarnings("unchecked")
-    void reconnect(Address address) {
+    public void reconnect(Address address) {
         var association = transport.association(address);
 
         var streams = (AtomicReference<Map<Integer, Association.OutboundStreamMatValues>>) STREAMS.get(association);

@@ -1,4 +1,4 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import akka.NotUsed;
 import akka.actor.ExtendedActorSystem;

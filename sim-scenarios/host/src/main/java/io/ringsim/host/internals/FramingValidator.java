@@ -1,4 +1,4 @@
-package io.ringsim.host.cluster;
+package io.ringsim.host.internals;
 
 import akka.stream.scaladsl.Framing.FramingException;
 import akka.util.ByteString;

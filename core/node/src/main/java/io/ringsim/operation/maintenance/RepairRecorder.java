@@ -1,0 +1,159 @@
+package io.ringsim.operation.maintenance;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.RepairSession;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.maintenance.RepairRequests.Call;
+import io.ringsim.operation.maintenance.RepairRequests.Participants;
+import io.ringsim.operation.service.RepairMessage;
+import io.ringsim.operation.step.Steps;
+import io.ringsim.probe.Assertion;
+import io.ringsim.probe.Probe;
+import io.ringsim.ring.Improvement;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.spi.Maintenance.RepairState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/**
+ * The steps around one repair session that release its tombstones: see {@link Improvement#PURGES_AFTER_REPAIR}.
+ *
+ * <ol>
+ *   <li>Before the validation, the replicas report their clocks and purge bounds. The earliest of each applies to all.
+ *   <li>After the sync, they report their topology. If none knows of a change, no new replica can have streamed from a
+ *       replica that was not repaired yet.
+ *   <li>Each replica then records the start of the session.
+ * </ol>
+ */
+final class RepairRecorder {
+    private final Steps steps;
+    private final RepairRequests requests;
+    private final RepairSession session;
+    private final Participants replicas;
+    private final SortedMap<String, Long> gcBefore = new TreeMap<>();
+    /** The tables that all replicas had before the validation. */
+    private final List<String> tables = new ArrayList<>();
+
+    private long startSeconds = Long.MAX_VALUE;
+
+    RepairRecorder(Steps steps, RepairRequests requests, RepairSession session, Participants replicas) {
+        this.steps = steps;
+        this.requests = requests;
+        this.session = session;
+        this.replicas = replicas;
+    }
+
+    /** Returns the bounds for the validation, which are empty unless {@link #begin} has run. */
+    SortedMap<String, Long> gcBefore() {
+        return Collections.unmodifiableSortedMap(gcBefore);
+    }
+
+    Behavior<Command> begin(RingKnowledge knowledge, Steps.Next next) {
+        return fetchStates(knowledge, later -> {
+            for (var state : states()) {
+                startSeconds = Math.min(startSeconds, state.nowSeconds());
+                state.gcBefore().forEach((table, bound) -> gcBefore.merge(table, bound, Math::min));
+            }
+            tables.addAll(gcBefore.keySet());
+            states().forEach(state -> tables.retainAll(state.gcBefore().keySet()));
+            return next.apply(later);
+        });
+    }
+
+    /**
+     * Records the session on its replicas, for the ranges that have no other replica.
+     *
+     * @param planned the knowledge from which the sessions were computed
+     */
+    Behavior<Command> end(RingKnowledge knowledge, RingKnowledge planned, Steps.Next next) {
+        if (tables.isEmpty()) {
+            return next.apply(knowledge);
+        }
+        var strategy = planned.keyspaces().stream()
+                .filter(keyspace -> keyspace.name().equals(session.keyspace()))
+                .findFirst()
+                .orElseThrow()
+                .replication();
+        var ranges = session.ranges().stream()
+                .filter(range -> session.replicas()
+                        .containsAll(strategy.replicas(planned.view().ring(), range.right())))
+                .toList();
+        if (ranges.isEmpty()) {
+            return skip(knowledge, "it did not include all replicas", next);
+        }
+        Steps.Next record = later -> record(later, planned, strategy, ranges, next);
+        return fetchStates(knowledge, later -> {
+            boolean isTopologyUnchanged = !planned.topology().orElseThrow().hasPendingChange()
+                    && states().stream().allMatch(state -> state.topologyEpoch() <= planned.topologyEpoch());
+            if (!isTopologyUnchanged) {
+                return skip(later, "the topology is changing", next);
+            }
+            return states().stream().anyMatch(RepairState::hadUnstreamedLoss)
+                    ? confirmTopology(later, planned, record, next)
+                    : record.apply(later);
+        });
+    }
+
+    /** Asks the voters, because all replicas may be cut off from a former replica that has returned with its copy. */
+    private Behavior<Command> confirmTopology(
+            RingKnowledge knowledge, RingKnowledge planned, Steps.Next record, Steps.Next next) {
+        return steps.askMetadata(
+                MetadataRequest.Confirm::new,
+                knowledge,
+                (later, outcome) ->
+                        outcome instanceof SchemaOutcome.Failure || later.topologyEpoch() != planned.topologyEpoch()
+                                ? skip(later, "no majority of the voters confirms its topology", next)
+                                : record.apply(later));
+    }
+
+    private Behavior<Command> skip(RingKnowledge knowledge, String reason, Steps.Next next) {
+        Probe.REPAIR_NOT_RECORDED.reach();
+        steps.report("Repair session of keyspace " + session.keyspace() + " releases no tombstones: " + reason);
+        return next.apply(knowledge);
+    }
+
+    private Behavior<Command> record(
+            RingKnowledge knowledge,
+            RingKnowledge planned,
+            ReplicationStrategy strategy,
+            List<TokenRange> ranges,
+            Steps.Next next) {
+        for (var range : ranges) {
+            var targets = planned.view().writeTargets(strategy, range.right());
+            Assertion.RECORDED_REPAIR_HAD_ALL_REPLICAS.require(
+                    replicas.responses().keySet().containsAll(targets), "%s has the replicas %s", range, targets);
+        }
+        var repaired = new KeyspaceRanges(session.keyspace(), ranges);
+        return sendToAll(
+                knowledge, id -> new RepairMessage.RecordRepair(id, repaired, List.copyOf(tables), startSeconds), next);
+    }
+
+    private Behavior<Command> fetchStates(RingKnowledge knowledge, Steps.Next next) {
+        var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
+        return sendToAll(knowledge, id -> new RepairMessage.GetState(id, ranges), next);
+    }
+
+    private List<RepairState> states() {
+        return replicas.responses().values().stream()
+                .map(response -> ((Operation.ReplicaState) response).state())
+                .toList();
+    }
+
+    private Behavior<Command> sendToAll(
+            RingKnowledge knowledge, LongFunction<RepairMessage.Request> request, Steps.Next next) {
+        var calls = session.replicas().stream()
+                .map(replica -> new Call(replica, request))
+                .toList();
+        return requests.send(knowledge, replicas, calls, next);
+    }
+}
