@@ -139,8 +139,8 @@ undetected-fault: |
   workload: { mix: { reads: 100%, scans: 100% }, rate: 2/s, for: 5s, coordinators: [n1, n3] }
   timeline: [{ at: 1s, fault: pause, node: n2, for: 15s }]
 false-conviction: |
-  3 3
-  model: { network: { loss: 45% } }
+  6 3
+  model: { network: { loss: 55% } }
   workload: { rate: 1/s, for: 3m, consistency: ALL }
 concurrent-schema-change: |
   3 1

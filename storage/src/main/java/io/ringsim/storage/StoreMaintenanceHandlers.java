@@ -165,12 +165,7 @@ final class StoreMaintenanceHandlers {
         }
         var entry = nodeRecord.get().metadata().committed();
         long topologyEpoch = entry.map(newest -> newest.topology().epoch()).orElse(0L);
-        boolean hadUnstreamedLoss = entry.isPresent()
-                && entry.get()
-                                .history()
-                                .lastUnstreamedLossSeconds(request.ranges().keyspace())
-                        > 0;
-        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, hadUnstreamedLoss, gcBefore));
+        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, gcBefore));
         return Behaviors.same();
     }
 

@@ -133,13 +133,11 @@ public interface Maintenance {
      * The reply to {@link GetRepairState}. Times are in seconds since the epoch.
      *
      * @param topologyEpoch the last log entry that changed the topology, as far as the store knows
-     * @param hadUnstreamedLoss whether a node may have lost a range of the keyspace without streaming, and kept its copy
      * @param gcBefore for the {@linkplain TableId#uniqueName unique name} of each table with rows, the time before which it may purge tombstones in all the ranges
      */
-    record RepairState(
-            long nowSeconds, long topologyEpoch, boolean hadUnstreamedLoss, SortedMap<String, Long> gcBefore) {
+    record RepairState(long nowSeconds, long topologyEpoch, SortedMap<String, Long> gcBefore) {
         /** The state of a store that has no tombstones. */
-        public static final RepairState WITHOUT_ROWS = new RepairState(0, 0, false, Collections.emptySortedMap());
+        public static final RepairState WITHOUT_ROWS = new RepairState(0, 0, Collections.emptySortedMap());
     }
 
     /**

@@ -354,6 +354,28 @@ class DeletedRowsTest {
     }
 
     @Test
+    void replicasThatAreCutOffFromAHigherFactorReleaseNothingByARepairAmongThemselves() {
+        for (var name : List.of("n5", "n6", "n7")) {
+            Rings.await(ring, Rings.add(ring, name).bootstrap());
+        }
+        var replicas = new SimpleStrategy(3)
+                .replicas(ring.nodeStates().get(0).knowledge().view().ring(), KEY.token());
+        var coordinator = ring.node(replicas.get(0));
+        var outsider = ring.nodes().stream()
+                .filter(node -> !replicas.contains(node.id()))
+                .findFirst()
+                .orElseThrow();
+        delete(ALL);
+        ring.network().partition(LinkSet.around(replicas));
+        outsider.operate(Alter.of(outsider.id().value(), 4));
+        ring.runFor(BEYOND_GC_GRACE);
+
+        complete(coordinator, Repair.of(coordinator.id().value()).withPrimaryRange());
+
+        assertThat(keepsTombstone(coordinator)).isTrue();
+    }
+
+    @Test
     void aCopyFromBeforeAPurgeIsSetAsideAlthoughGcGraceHasBeenRaisedSince() {
         insert();
         alter(2);

@@ -31,7 +31,7 @@ import java.util.function.LongFunction;
  * <ol>
  *   <li>Before the validation, the replicas report their clocks and purge bounds. The earliest of each applies to all.
  *   <li>After the sync, they report their topology. If none knows of a change, no new replica can have streamed from a
- *       replica that was not repaired yet.
+ *       replica that was not repaired yet. The voters then confirm that topology.
  *   <li>Each replica then records the start of the session.
  * </ol>
  */
@@ -98,13 +98,11 @@ final class RepairRecorder {
             if (!isTopologyUnchanged) {
                 return skip(later, "the topology is changing", next);
             }
-            return states().stream().anyMatch(RepairState::hadUnstreamedLoss)
-                    ? confirmTopology(later, planned, record, next)
-                    : record.apply(later);
+            return confirmTopology(later, planned, record, next);
         });
     }
 
-    /** Asks the voters, because all replicas may be cut off from a former replica that has returned with its copy. */
+    /** Asks the voters, because all replicas of the session may be cut off from a change that has added a replica. */
     private Behavior<Command> confirmTopology(
             RingKnowledge knowledge, RingKnowledge planned, Steps.Next record, Steps.Next next) {
         return steps.askMetadata(

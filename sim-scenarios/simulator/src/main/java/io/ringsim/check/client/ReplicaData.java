@@ -364,7 +364,7 @@ public final class ReplicaData {
         boolean mayBeDueToHintExpiry = kind == ViolationKind.WRITE_NOT_DELIVERED
                 && ring.coordinatorReports().expiredHints() > 0;
         return violation
-                .withCause(mayBeDueToHintExpiry ? "hints have expired (max_hint_window)" : "")
+                .withCause(mayBeDueToHintExpiry ? "hints have expired (max_hint_window or gc_grace_seconds)" : "")
                 .withLocation(locate(write, replica));
     }
 
