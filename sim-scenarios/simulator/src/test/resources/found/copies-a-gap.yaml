@@ -59,4 +59,5 @@ timeline:
   - { at: 1m33s977ms, fault: partition, between: [[n5], [n1, n2, n4, n3]], for: 9s429ms }
 expect:
   - { settles_within: 10m }
+  - { documented_data_loss: true } # the last partition can evict the joiner (CASSANDRA-15439)
 limits: { virtual: 1h, events: 5000000 }
