@@ -253,6 +253,7 @@ class DeployedRingTest {
         for (int i = 1; i <= NODES; i++) {
             var node = host.name() + "-" + i;
             actors.add(node);
+            actors.add("repair-scheduler-" + i);
             for (var part : PARTS) {
                 actors.add(node + "/" + part);
             }

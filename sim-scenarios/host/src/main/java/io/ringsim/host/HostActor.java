@@ -398,7 +398,9 @@ final class HostActor extends AbstractBehavior<Command> {
         var delay = schedule.get().firstDelay(node.value(), now, unrepaired.orElse(Duration.ZERO));
         follower.ifPresentOrElse(
                 actor -> actor.tell(new ClusterFollower.ScheduleRepairs(schedule.get(), delay)),
-                () -> context.spawnAnonymous(RepairScheduler.create(schedule.get(), delay, context.getSelf(), node)));
+                () -> context.spawn(
+                        RepairScheduler.create(schedule.get(), delay, context.getSelf(), node),
+                        "repair-scheduler-" + repairingNodes.size()));
     }
 
     /** Handles the result of the periodic check of the data directories. The refusal is empty if they are usable. */
