@@ -147,6 +147,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.Refetch.class, this::onRefetch)
                 .onMessage(Maintenance.GetRepairState.class, this::onGetRepairState)
+                .onMessage(Maintenance.RecordRepair.class, repair -> replyDone(repair.replyTo()))
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpenResources)
                 .onMessage(Maintenance.Flush.class, flush -> replyDone(flush.replyTo()))
