@@ -172,4 +172,5 @@ timeline:
   - { at: 30.09s, fault: loss, message: METADATA_REACHED, next: 6, for: 24.91s }
 expect:
   - { settles_within: 10m }
+  - { documented_data_loss: true } # all nodes lose power under periodic sync
 limits: { virtual: 1h, events: 5000000 }
