@@ -1,4 +1,4 @@
-# Will removing three of twelve nodes fill a disk, or break the latency SLO?
+# Will removing three of twelve nodes fill a disk, or overload a node?
 ringsim: 1
 profile: "5.0"
 ring:
@@ -10,10 +10,10 @@ keyspaces:
     tables:
       orders: { data_per_node: 45GiB, reads: 20k/s, writes: 2k/s, row: 1KiB }
 model:
-  disk: { capacity: 100GiB }
+  disk: { capacity: 100GiB, read: 400MiB/s, write: 300MiB/s, iops: 50k, read_size: 16KiB }
   stream_throughput_outbound: 200MiB/s
 timeline:
   - { at: 1m, do: decommission, node: dc1, count: 3 }
 expect:
   - { metric: disk_used.peak, max: 90% }
-  - { metric: clients.p99, max: 10ms }
+  - { metric: disk_busy.peak, max: 70% }

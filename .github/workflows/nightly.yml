@@ -16,8 +16,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, akka, examples, chaos, hosts, recipes, store, site]
+        part: [tests, akka, examples, chaos, hosts, recipes, store, recorder, site]
         java: [17, 25]
+        exclude:
+          - part: recorder # Cassandra 5.0 does not run on JDK 25
+            java: 25
     steps:
       - uses: actions/checkout@v5
         with:

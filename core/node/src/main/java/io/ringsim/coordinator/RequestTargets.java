@@ -7,7 +7,6 @@ import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,27 +22,13 @@ public final class RequestTargets {
 
     private final List<NodeId> contacts;
     private final List<NodeId> replicas;
-
-    /** The number of responses that each part of the consistency requirement needs. */
-    private final int[] requiredByPart;
-
-    /** The indexes in {@link #replicas} of the nodes that count for each part. */
-    private final int[][] replicaIndexesByPart;
+    private final ConsistencyRequirement requirement;
 
     private RequestTargets(List<NodeId> contacts, List<NodeId> spares, ConsistencyRequirement requirement) {
         this.contacts = contacts;
         this.replicas = new ArrayList<>(contacts);
         replicas.addAll(spares);
-        var parts = requirement.allParts();
-        requiredByPart = new int[parts.size()];
-        replicaIndexesByPart = new int[parts.size()][];
-        for (int i = 0; i < requiredByPart.length; i++) {
-            var among = new ArrayList<>(parts.get(i).nodes());
-            among.retainAll(replicas);
-            requiredByPart[i] = parts.get(i).count();
-            replicaIndexesByPart[i] = new int[among.size()];
-            Arrays.setAll(replicaIndexesByPart[i], index -> replicas.indexOf(among.get(index)));
-        }
+        this.requirement = requirement;
     }
 
     /** Plans a read as a coordinator does. */
@@ -94,29 +79,9 @@ public final class RequestTargets {
         return Collections.unmodifiableList(replicas);
     }
 
-    /** Returns the time at which the consistency level is met, given the response time of each of the {@link #replicas}. */
-    public long completionTime(long[] responseTimes) {
-        long latest = 0;
-        for (int part = 0; part < requiredByPart.length; part++) {
-            for (int replica : replicaIndexesByPart[part]) {
-                // The request waits for a replica only if the faster ones are too few.
-                if (countFaster(replicaIndexesByPart[part], responseTimes, responseTimes[replica])
-                        < requiredByPart[part]) {
-                    latest = Math.max(latest, responseTimes[replica]);
-                }
-            }
-        }
-        return latest;
-    }
-
-    private static int countFaster(int[] replicaIndexes, long[] responseTimes, long time) {
-        int count = 0;
-        for (int replica : replicaIndexes) {
-            if (responseTimes[replica] < time) {
-                count++;
-            }
-        }
-        return count;
+    /** Returns whether responses from the given replicas meet the consistency level. */
+    public boolean isMetBy(List<NodeId> responders) {
+        return requirement.isMetBy(responders);
     }
 
     /** Returns the nodes that receive a write if the topology comes from the metadata log, and all nodes are up. */

@@ -9,6 +9,7 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,6 +83,12 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     @API(status = API.Status.INTERNAL)
     public TokenRing ringAfter(TokenRing ring) {
         return ring.with(node, location, tokens);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public Duration fixedDelay(OperationSettings settings) {
+        return tokens.isEmpty() ? settings.allocationDelay() : Duration.ZERO;
     }
 
     /** Returns the requested tokens, or allocates some. */

@@ -22,6 +22,8 @@ final class BulkQueue {
     private long busyUntil;
     private double utilization;
 
+    private double availableShare;
+
     BulkQueue(Servers servers, Capacity capacity) {
         this.servers = servers;
         this.capacity = capacity;
@@ -53,6 +55,7 @@ final class BulkQueue {
         ends.add(end);
         busyUntil = Math.min(fifoEnd, Math.max(busyUntil, end));
         utilization = share / capacity.slowdown(now);
+        availableShare = share;
         capacity.charge(now, (double) (endOnOneServer - begin) / servers.count());
         return end;
     }
@@ -65,6 +68,11 @@ final class BulkQueue {
     /** Returns the share of the resource that the work uses until {@link #busyUntil()}. */
     double utilization() {
         return utilization;
+    }
+
+    /** Returns the share that requests and background work left to the latest work and the paced transfers together. */
+    double availableShare() {
+        return availableShare;
     }
 
     void clear() {

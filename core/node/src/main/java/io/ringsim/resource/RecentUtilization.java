@@ -42,7 +42,7 @@ final class RecentUtilization {
     }
 
     /** Returns the average at a later time. It approaches the current utilization until the work ends, and then zero. */
-    double byBulkAt(long now) {
+    private double byBulkAt(long now) {
         long busyNanos = Math.max(0, Math.min(now, bulkQueue.busyUntil()) - advancedAt);
         double averageAtEndOfWork = bulkQueue.utilization() + decay(byBulk - bulkQueue.utilization(), busyNanos);
         return decay(averageAtEndOfWork, now - advancedAt - busyNanos);

@@ -66,14 +66,12 @@ public final class ResourceQueue {
      * The background load, and the totals that follow from it.
      *
      * @param requestsPerNano the arrival rate of the requests, excluding the shared arrivals
-     * @param residualNanos the mean remaining service time of all requests, per server
      */
     private record Background(
             List<Arrivals> requests,
             SharedArrivals shared,
             double requestsPerNano,
             double requestUtilization,
-            double residualNanos,
             double bulkUtilization) {
         static final Background NONE = of(List.of(), SharedArrivals.NONE, /* bulk= */ 0, /* serverCount= */ 1);
 
@@ -83,13 +81,11 @@ public final class ResourceQueue {
                     * shared.queueArrivals().meanNanos()
                     / NANOS_PER_SECOND
                     / serverCount;
-            double residual = shared.queueArrivals().residualNanos() / serverCount;
             for (var arrivals : requests) {
                 rate += arrivals.perSecond() / NANOS_PER_SECOND;
                 utilization += arrivals.perSecond() * arrivals.meanNanos() / NANOS_PER_SECOND / serverCount;
-                residual += arrivals.residualNanos() / serverCount;
             }
-            return new Background(requests, shared, rate, utilization, residual, bulk / serverCount);
+            return new Background(requests, shared, rate, utilization, bulk / serverCount);
         }
     }
 
@@ -118,6 +114,7 @@ public final class ResourceQueue {
     private double demand;
 
     private long countedAt;
+    private double countedPacedNanos;
 
     /**
      * Creates an idle queue.
@@ -188,9 +185,12 @@ public final class ResourceQueue {
                 now < servers.slowUntil() ? servers.slowUntil() : Long.MAX_VALUE);
     }
 
-    /** Returns whether other work leaves explicit bulk work no more than its guaranteed share. */
+    /**
+     * Returns whether other work leaves explicit bulk work no more than its guaranteed share. Paced transfers do not count,
+     * because they slow down instead of overloading the resource.
+     */
     private boolean isBulkAtMinimumShare() {
-        return explicitBulk.utilization() <= BULK_SHARE_MIN;
+        return explicitBulk.availableShare() <= BULK_SHARE_MIN;
     }
 
     /**
@@ -249,33 +249,13 @@ public final class ResourceQueue {
         return (long) (demand + capacity.pacedNanos(now));
     }
 
-    /** Returns the distribution of the wait of a request that arrives now. A call changes no completion time. */
+    /** Returns the state of the queue for a request that arrives now. A call changes no completion time. */
     public QueueDelay delay(long now) {
-        double bulkUtilization = recentUtilization.byBulkAt(now)
-                + capacity.load()
-                + background.bulkUtilization * servers.slowdownAt(now);
-        return delay(now, bulkUtilization, (double) sliceCost, SLICES_QUEUED);
-    }
-
-    /**
-     * Returns the distribution of the wait for a resource whose bulk work is queued elsewhere.
-     *
-     * @param bulk the utilization by bulk work
-     * @param slices the number of slices of bulk work that a request can have to wait for
-     */
-    public QueueDelay delay(long now, double bulk, double sliceNanos, int slices) {
         double factor = servers.slowdownAt(now);
         double utilization = (background.requestUtilization + recentUtilization.byRequestsAt(now)) * factor;
-        double residual = background.residualNanos * factor * factor;
         long firstFreeAt = servers.firstFreeTimeAfterLoad(background.requestUtilization, drawnUntil, now);
         long backlog = Math.min(BACKLOG_MAX_NANOS, firstFreeAt - now);
-        return new QueueDelay(
-                backlog < BACKLOG_MIN_NANOS ? 0 : backlog,
-                utilization,
-                factor,
-                QueueDelay.Tail.of(servers.count(), utilization, residual),
-                QueueDelay.Tail.of(servers.count(), utilization + bulk, residual + bulk * sliceNanos * factor / 2),
-                slices * sliceNanos * factor / Math.max(BULK_SHARE_MIN, 1 - utilization));
+        return new QueueDelay(backlog < BACKLOG_MIN_NANOS ? 0 : backlog, utilization, factor);
     }
 
     /** Makes work take {@code factor} times as long until the given time. */
@@ -316,10 +296,13 @@ public final class ResourceQueue {
         long bulkNanos = Math.max(0, Math.min(now, explicitBulk.busyUntil()) - countedAt);
         double backgroundShare =
                 (background.requestUtilization + background.bulkUtilization) * servers.slowdownAt(countedAt);
-        double remainingShare = Math.max(0, 1 - backgroundShare - capacity.load());
+        // The paced transfers may have changed their rates since the last count, so their mean share applies.
+        double pacedShare = (capacity.pacedNanos(now) - countedPacedNanos) / (now - countedAt);
+        double remainingShare = Math.max(0, 1 - backgroundShare - pacedShare);
         demand += (now - countedAt) * backgroundShare
                 + bulkNanos * (isBulkAtMinimumShare() ? explicitBulk.utilization() : remainingShare);
         countedAt = now;
+        countedPacedNanos = capacity.pacedNanos(now);
     }
 
     /**

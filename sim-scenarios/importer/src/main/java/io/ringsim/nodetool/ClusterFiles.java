@@ -43,6 +43,7 @@ public final class ClusterFiles {
     private final List<String> warnings = new ArrayList<>();
     private List<String> dataDirectories = List.of();
     private Optional<NodeConfig> config = Optional.empty();
+    private boolean hasTablestats;
     private Optional<String> release = Optional.empty();
 
     private final FileListings listings;
@@ -125,6 +126,7 @@ public final class ClusterFiles {
             facts.addAll(addSchema(source, ring, selected));
         }
         if (InputFileType.TABLESTATS.isIn(source)) {
+            hasTablestats = true;
             var tables = TableStats.read(source);
             tables.forEach((id, table) -> stats.merge(id, table, TableStats::mergeLarger));
             facts.add("relative sizes and SSTable counts of " + Amounts.count(tables.size(), "table"));
@@ -234,6 +236,11 @@ public final class ClusterFiles {
                 .toList();
     }
 
+    /** Returns whether a file is the output of tablestats. A listing of files gives table sizes too, but no compression. */
+    public boolean hasTablestats() {
+        return hasTablestats;
+    }
+
     boolean hasTableSizes() {
         return stats.values().stream().anyMatch(table -> table.bytes() > 0);
     }
@@ -262,8 +269,10 @@ public final class ClusterFiles {
         var files = new TreeMap<NodeId, InitialFiles>();
         bytes.forEach((node, load) -> files.put(
                 node, listings.filesOf(node, id, standsFor, load, statsOf(id).snapshotBytes())));
-        String defaultCompaction =
-                config.map(yaml -> yaml.topology().defaultCompaction()).orElse("");
+        // The default applies when a table is created, so it says nothing about a table whose statement is unknown.
+        String defaultCompaction = config.filter(any -> statements.containsKey(id))
+                .map(yaml -> yaml.topology().defaultCompaction())
+                .orElse("");
         var options = DescribedSchema.options(statements.getOrDefault(id, ""), defaultCompaction);
         return new ClusterTable(id, bytes, statsOf(id), options, files);
     }

@@ -4,6 +4,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.sized.InitialFiles;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -28,13 +29,15 @@ public record ClusterTable(
      * @param lifetime the default TTL plus {@code gc_grace_seconds}
      * @param sstableBytes {@code sstable_size_in_mb} of LCS
      * @param hasOneRowPerPartition whether the table is known to have no clustering column
+     * @param ignored the compaction options that change the size of SSTables or compactions, and that a plan does not model
      */
     public record Options(
             String compaction,
             Duration lifetime,
             long sstableBytes,
             long minSSTableBytes,
-            boolean hasOneRowPerPartition) {}
+            boolean hasOneRowPerPartition,
+            List<String> ignored) {}
 
     public String compaction() {
         return options.compaction;

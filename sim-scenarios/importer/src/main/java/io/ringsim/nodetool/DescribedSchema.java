@@ -41,6 +41,12 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
             Pattern.compile("(?ims)\\bcomment\\s*=\\s*'[^']*'|/\\*.*?\\*/|^ *(--|//)[^\\n]*");
     private static final Pattern WITHOUT_CLUSTERING =
             Pattern.compile("(?i)PRIMARY\\s+KEY\\s*([,)]|\\(\\s*(\\([^)]*\\)|[^,()]+)\\s*\\))");
+
+    /** Matches the name of an option of UCS or LCS that is not modelled, unless the option has its default value. */
+    private static final Pattern IGNORED_OPTION = Pattern.compile("target_sstable_size(?!\\W+1 ?GiB)"
+            + "|base_shard_count(?!\\W+4\\b)|sstable_growth(?!\\W+0\\.33)"
+            + "|scaling_parameters(?!\\W+T4')|fanout_size(?!\\W+10\\b)");
+
     private static final Pattern ENTRY = Pattern.compile("\\s*([^:]*[^:\\s])\\s*:\\s*(\\S+)\\s*");
 
     /**
@@ -153,7 +159,8 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
                 ttl == 0 ? Duration.ZERO : gcGrace.plusSeconds(ttl),
                 findNumber("sstable_size_in_mb", map).orElse(0L) << 20,
                 findNumber("min_sstable_size", map).orElse(0L),
-                WITHOUT_CLUSTERING.matcher(body).find());
+                WITHOUT_CLUSTERING.matcher(body).find(),
+                IGNORED_OPTION.matcher(map).results().map(MatchResult::group).toList());
     }
 
     private static Optional<Long> findNumber(String option, String text) {

@@ -199,6 +199,14 @@ public final class ImportedCluster {
             allAssumptions.add("each node's load is split evenly over "
                     + (keyspaces.size() > 1 ? keyspaces.size() + " keyspaces" : tables + " tables"));
         }
+        var ignored = tables().stream()
+                .flatMap(table -> table.options().ignored().stream())
+                .distinct()
+                .toList();
+        if (!ignored.isEmpty()) {
+            allAssumptions.add(
+                    "these compaction options of the schema are not modelled: " + String.join(", ", ignored));
+        }
         return allAssumptions;
     }
 

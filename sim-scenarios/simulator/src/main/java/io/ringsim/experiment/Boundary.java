@@ -18,8 +18,12 @@ import java.util.TreeMap;
  */
 public final class Boundary {
 
-    /** A value of the quantity, and why it does not pass. */
-    public record Trial(String value, Optional<String> failure) {}
+    /**
+     * A value of the quantity, and why it does not pass.
+     *
+     * @param isUndecided whether the failure occurs only for some values of an unknown input
+     */
+    public record Trial(String value, Optional<String> failure, boolean isUndecided) {}
 
     private Boundary() {}
 
@@ -53,7 +57,8 @@ public final class Boundary {
     }
 
     private static String reason(Trial trial) {
-        return "; " + trial.value + " fails (" + trial.failure.orElseThrow() + ")";
+        return "; " + trial.value + (trial.isUndecided ? " is undecided (" : " fails (") + trial.failure.orElseThrow()
+                + ")";
     }
 
     private static String reasonsAtEnds(List<Trial> trials) {
@@ -117,7 +122,9 @@ public final class Boundary {
                                     .map(kind -> kind.headline(first.pattern().subject())))
                             .orElse(first.summary()));
             searches.computeIfAbsent(prefix + table.heading(axis.name()), any -> new TreeMap<>())
-                    .put(axis.numbers().get(axis.values().indexOf(value)), new Trial(value, failure));
+                    .put(
+                            axis.numbers().get(axis.values().indexOf(value)),
+                            new Trial(value, failure, /* isUndecided= */ false));
         }
         return searches;
     }

@@ -24,7 +24,10 @@ final class ClientStepReader {
             return MappingSchema.EMPTY;
         }
         if (name.equals(ClientStep.Move.NAME)) {
-            return MappingSchema.EMPTY.requiredKey("dc", "word").optionalKey("workload", "word");
+            return MappingSchema.EMPTY
+                    .optionalKey("dc", "word")
+                    .optionalKey("from", "word")
+                    .optionalKey("workload", "word");
         }
         var text = "{ \"type\": [ \"string\", \"number\" ] }";
         var shape = MappingSchema.EMPTY
@@ -57,15 +60,24 @@ final class ClientStepReader {
     }
 
     private static Optional<ClientStep> readMove(Keys step, ScenarioSymbols symbols) {
-        step.require("dc", "name the datacenter to move to, such as dc: dc2");
+        if (!step.has("from") || symbols.datacenterNames().size() == 1) {
+            step.require("dc", "name the datacenter to move to, such as dc: dc2");
+        }
+        var from = step.read("from", symbols::requireDatacenter);
         var datacenter = step.read("dc", symbols::requireDatacenter);
-        var move = new ClientStep.Move(step.text("workload"), datacenter.orElse(""));
-        var names = symbols.workloads().stream().map(Workload::name).toList();
-        var movedWorkloads =
-                symbols.workloads().stream().filter(move::appliesTo).toList();
-        if (!symbols.hasClients()) {
-            step.error("do", "the scenario has no clients to move", "add workload: { dc: dc1 }");
-        } else if (movedWorkloads.isEmpty() && !names.isEmpty()) {
+        var move = new ClientStep.Move(step.text("workload"), from, datacenter);
+        var names = Stream.concat(
+                        symbols.workloads().stream().map(Workload::name),
+                        symbols.traffic().keySet().stream().map(TableId::toString))
+                .toList();
+        var movedWorkloads = symbols.workloads().stream()
+                .filter(workload -> move.appliesTo(workload.name()))
+                .toList();
+        if (!symbols.hasClients() && !symbols.hasBackgroundTraffic()) {
+            step.error("do", "the scenario has no clients to move", "add workload: { dc: dc1 }, or reads: to a table");
+        } else if (from.isPresent() && from.equals(datacenter)) {
+            step.error("from", "the clients would stay in " + from.get(), "name another datacenter in dc");
+        } else if (names.stream().noneMatch(move::appliesTo) && !names.isEmpty()) {
             var name = move.workload().orElseThrow();
             step.error("workload", "unknown workload " + name, Suggestion.remedy(name, names));
         } else if (movedWorkloads.stream()
@@ -74,7 +86,7 @@ final class ClientStepReader {
         }
         // Resolving the datacenter reports it if no node is ever in it.
         datacenter.ifPresent(name -> symbols.resolveTarget(step.value("dc").orElseThrow(), "dc"));
-        return datacenter.map(name -> move);
+        return datacenter.or(() -> from).map(name -> move);
     }
 
     private static Optional<String> readText(Keys step, String key) {

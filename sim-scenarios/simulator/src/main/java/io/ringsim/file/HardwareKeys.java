@@ -17,6 +17,7 @@ import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import java.util.function.Function;
  * Reads and writes the sections of {@code model} that describe the simulated hardware. Values are read on top of a base
  * model, so an absent key keeps the value that it has in the base.
  */
-final class HardwareKeys {
+public final class HardwareKeys {
     private static final int CORES_MAX = 1024;
     private static final String UNKNOWN = "unknown";
     private static final String OTHERS = "others";
@@ -54,13 +55,38 @@ final class HardwareKeys {
     /** Returns the base with the values of the sections that the mapping has. */
     static Model read(Keys keys, Model base, ScenarioSymbols symbols) {
         var model = base;
+        var statedKeys = new ArrayList<>(base.statedKeys().names());
         for (var section : SECTIONS) {
             var form = section.form().apply(model);
             model = OverrideReader.readSection(keys, section.key())
                     .flatMap(sectionKeys -> form.readAll(sectionKeys, symbols))
                     .orElse(model);
+            if (keys.peek(section.key()).orElse(null) instanceof Yaml.Mapping stated) {
+                stated.entries().keySet().forEach(key -> statedKeys.add(section.key() + "." + key));
+            }
         }
-        return model;
+        return model.withStatedKeys(new Model.StatedKeys(List.copyOf(statedKeys)));
+    }
+
+    /**
+     * Returns a hardware key with its value, as in {@code model.cpu.cores: 8}, or empty if a user has set that key.
+     *
+     * @param key the path below {@code model}, such as {@code cpu.cores}
+     */
+    public static Optional<String> describeDefault(String key, Model model, Profile profile) {
+        String entry = entryOf(key, model);
+        boolean isDefault =
+                !model.statedKeys().names().contains(key) && entry.equals(entryOf(key, Model.defaults(profile)));
+        return isDefault ? Optional.of("model." + entry) : Optional.empty();
+    }
+
+    private static String entryOf(String key, Model model) {
+        return SECTIONS.stream()
+                .flatMap(section -> section.form().apply(model).write(model).entries().stream()
+                        .map(entry -> section.key() + "." + entry))
+                .filter(entry -> entry.startsWith(key + ":"))
+                .findFirst()
+                .orElseThrow();
     }
 
     static MappingSchema schema() {
@@ -165,20 +191,6 @@ final class HardwareKeys {
             }
         });
         return capacities;
-    }
-
-    /** Returns the model that was read from the keys, with an unknown disk capacity unless the keys specify one. */
-    static Model withoutDefaultCapacity(Keys keys, Model model) {
-        var capacity = keys.peek("disk").orElse(null) instanceof Yaml.Mapping section
-                ? section.entries().get("capacity")
-                : null;
-        boolean usesDefault = capacity == null
-                || (capacity.value() instanceof Yaml.Mapping byNode
-                        && !byNode.entries().containsKey(OTHERS));
-        var disk = model.disk();
-        return usesDefault
-                ? model.withDisk(new Disk(disk.read(), disk.write(), Disk.UNKNOWN, disk.capacities()))
-                : model;
     }
 
     private static long parseCapacity(String text) {

@@ -86,8 +86,8 @@ final class KeyspaceReader {
     }
 
     private static void rejectSizeOnlyKeys(Keys keys) {
-        var sizeOnlyKeys =
-                new ArrayList<>(List.of("data_per_node", "data", "needs_cleanup", "reads", "writes", "consistency"));
+        var sizeOnlyKeys = new ArrayList<>(
+                List.of("data_per_node", "data", "needs_cleanup", "reads", "writes", "consistency", "dc"));
         sizeOnlyKeys.addAll(TableFileKeys.names());
         for (var key : keys.presentKeys(sizeOnlyKeys)) {
             keys.error(
@@ -97,10 +97,10 @@ final class KeyspaceReader {
         }
     }
 
-    private static TableTraffic readTraffic(Keys keys) {
+    private TableTraffic readTraffic(Keys keys) {
         var noTraffic = TableTraffic.NONE;
         if (!keys.has("reads") && !keys.has("writes")) {
-            for (var key : keys.presentKeys(List.of("row", "consistency"))) {
+            for (var key : keys.presentKeys(List.of("row", "consistency", "dc"))) {
                 keys.error(
                         key,
                         key + " has no effect on a size-only table without traffic",
@@ -111,7 +111,8 @@ final class KeyspaceReader {
                 RequestRates.read(keys, "reads").orElse(noTraffic.reads()),
                 RequestRates.read(keys, "writes").orElse(noTraffic.writes()),
                 keys.read("row", RequestRates::parseRowBytes).orElse(noTraffic.rowBytes()),
-                keys.read("consistency", KeyspaceReader::parseLevel).orElse(noTraffic.level()));
+                keys.read("consistency", KeyspaceReader::parseLevel).orElse(noTraffic.level()),
+                keys.read("dc", symbols::requireDatacenter));
     }
 
     private static ConsistencyLevel parseLevel(String text) {

@@ -112,9 +112,9 @@ final class ModelReader {
                 readPlugins(keys, keyspaces),
                 new OverrideReader(symbols).read(keys, defaults),
                 keys.read("scheduling", ModelReader::parseScheduling).orElse(defaults.scheduling()),
-                keys.map("shortcuts").map(ModelReader::readShortcuts).orElse(defaults.shortcuts()));
+                keys.map("shortcuts").map(ModelReader::readShortcuts).orElse(defaults.shortcuts()),
+                hardware.statedKeys());
 
-        symbols.setExplicitDiskCapacities(HardwareKeys.withoutDefaultCapacity(keys, model));
         storage.ifPresent(Keys::finish);
         keys.finish();
         rejectIneffectiveDetectorKeys(keys, model, defaults, membership);

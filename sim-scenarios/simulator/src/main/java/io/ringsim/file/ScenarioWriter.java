@@ -211,6 +211,7 @@ public final class ScenarioWriter {
             keys.put("writes", RequestRates.write(traffic.writes()));
             keys.put("row", Units.formatSize(traffic.rowBytes()));
             keys.put("consistency", traffic.level().name());
+            traffic.datacenter().ifPresent(name -> keys.put("dc", YamlText.quoteIfNeeded(name)));
         }
         if (table.exceptions().isEmpty()) {
             keys.put("data_per_node", Units.formatSize(table.dataPerNode()));

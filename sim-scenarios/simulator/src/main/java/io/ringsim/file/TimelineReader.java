@@ -347,7 +347,7 @@ final class TimelineReader {
             // The name of a metric can include the name of a later step, so the metric is validated at the end.
             symbols.checkLater(() -> item.read("when", any -> {
                 ScenarioMetrics.require(comparison.get().subject(), symbols);
-                return ScenarioMetrics.requireCapacity(comparison.get().query(symbols.metrics()), symbols);
+                return ScenarioMetrics.requireMeasurable(comparison.get().query(symbols.metrics()), symbols);
             }));
             return Optional.of(comparison.get());
         }

@@ -65,16 +65,6 @@ public final class NodeCpu {
         return queue;
     }
 
-    /** Maps 64 random bits to the CPU time of a request, in nanoseconds. */
-    public long requestNanos(long bits) {
-        return requestTime.sample(bits);
-    }
-
-    /** Returns the probability that a write has to wait for the running fsync of other writes. */
-    public double syncProbability() {
-        return syncProbability;
-    }
-
     /** Returns the arrivals of background work, each of which takes {@code factor} times the CPU time of a request. */
     public Arrivals arrivals(double perSecond, double factor) {
         return new Arrivals(perSecond, meanRequestNanos * factor, bits -> (long) (requestTime.sample(bits) * factor));

@@ -1,5 +1,7 @@
 package io.ringsim.hardware;
 
+import java.util.Locale;
+
 /** A resource of a simulated node, for which requests, streams, compaction and hints compete. */
 public enum NodeResource {
     /** All cores together. */
@@ -20,5 +22,10 @@ public enum NodeResource {
     /** {@return the name in tables and messages} */
     public String label() {
         return label;
+    }
+
+    /** {@return the first part of the names of the resource's metrics, such as {@code cpu} in {@code cpu.peak}} */
+    public String metricPrefix() {
+        return this == DISK ? "disk_busy" : name().toLowerCase(Locale.ROOT);
     }
 }

@@ -35,12 +35,16 @@ final class ClientsSummary {
 
     private static String ofDeclared(DeclaredRequests declared) {
         var total = declared.stats();
+        boolean isChecked = declared.describeUnchecked().isEmpty();
         if (total.failed() == 0) {
-            return outOf(total.count(), total) + " succeeded.";
+            return isChecked
+                    ? outOf(total.count(), total) + " succeeded."
+                    : "The errors of " + Amounts.count(total.count(), "request") + " were not checked.";
         }
         var failurePeriod = Period.spanOf(declared.periodsOf(request -> !request.isSuccess()))
                 .orElseThrow();
-        return outOf(total.failed(), total) + " failed (" + Metric.formatPercentage(total.errorRate()) + "), between "
+        return (isChecked ? "" : "At least ") + outOf(total.failed(), total) + " failed ("
+                + Metric.formatPercentage(total.errorRate()) + "), between "
                 + Amounts.duration(failurePeriod.from()) + " and " + Amounts.duration(failurePeriod.until()) + ".";
     }
 
@@ -54,7 +58,8 @@ final class ClientsSummary {
             return "No client request was completed.";
         }
 
-        var latency = "p99 latency " + Amounts.duration(total.p99()) + ", max " + Amounts.duration(total.max()) + ".";
+        var latency = "p99 latency " + Amounts.duration(total.p99().orElseThrow()) + ", max "
+                + Amounts.duration(total.max().orElseThrow()) + ".";
         if (total.failed() == 0) {
             return outOf(total.count(), total) + " succeeded; " + latency;
         }

@@ -16,7 +16,9 @@ import java.util.Optional;
  * @param compactionCopies the part of the peak that unfinished compactions of size-only tables took
  * @param cleanupCopies the same for a cleanup
  * @param required the highest space that any disk required, with any SSTable sizes
- * @param range the lowest and the highest peak of any disk; empty if the SSTable sizes do not matter
+ * @param fullestAtEnd the fullest disk once the pending compactions have ended
+ * @param range the lowest and the highest peak of any disk; empty if the SSTable sizes do not matter. It contains the
+ *     peak, and starts at the fullest initial disk or above. Above the capacity, it is the space that is needed.
  */
 public record DiskUse(
         NodeId node,
@@ -27,4 +29,10 @@ public record DiskUse(
         @JsonSetter(nulls = Nulls.AS_EMPTY) long compactionCopies,
         @JsonSetter(nulls = Nulls.AS_EMPTY) long cleanupCopies,
         Optional<OperationFacts.Disk> required,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<OperationFacts.Disk> range) {}
+        Optional<OperationFacts.Disk> fullestAtEnd,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<OperationFacts.Disk> range) {
+    /** Returns whether the top of the range exceeds the capacity, and so is space that is needed but not available. */
+    public boolean mayLackSpace() {
+        return range.stream().anyMatch(end -> end.share() > 1);
+    }
+}

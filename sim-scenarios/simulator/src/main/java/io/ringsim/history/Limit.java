@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The resource or wait that has determined a part of an operation's duration. Resources that were about equally busy
@@ -19,7 +20,8 @@ import java.time.Duration;
 public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) {
     /**
      * The kinds of limits. Each has a description, in which {@code %s} stands for the node, and a remedy, which is a
-     * verb and a setting. Both parts of the remedy are empty if no setting helps.
+     * verb and a setting. Both parts of the remedy are empty unless an operator can change that setting. A limit of
+     * the hardware has the keys below {@code model} that describe this hardware.
      *
      * <p>The order of the constants matters. The four stream throttles come first (see {@link Limit#isThrottle}). The
      * kinds before {@link #BUSY_DISK} are measured for the streams alone, and take precedence over the saturation of a
@@ -32,25 +34,25 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         ENTIRE_INTER_DC_THROTTLE(
                 "inter-DC entire-SSTable throttle of %s",
                 "raise", "model.entire_sstable_inter_dc_stream_throughput_outbound"),
-        REWRITING_CORE("one core of %s per stream, rewriting rows", "raise", "model.streaming_connections_per_host"),
-        REWRITING_THREADS("receiving threads of %s, each rewriting rows", "lower", "model.cpu.per_rewritten_mib"),
-        COPYING_CORE("one core of %s per stream", "lower", "model.cpu.per_streamed_mib"),
-        LINK(
-                "bandwidth of the link to %s",
-                "raise", "network.bandwidth in model.overrides, or the rate of a bandwidth fault"),
-        NETWORK_OUT("network interface of %s, sending", "raise", "model.network.bandwidth"),
-        NETWORK_IN("network interface of %s, receiving", "raise", "model.network.bandwidth"),
-        DISK_READ("disk of %s, reading", "raise", "model.disk.read"),
-        DISK_WRITE("disk of %s, writing", "raise", "model.disk.write"),
-        LATENCY("round trips and losses of the link to %s", "lower", "the latency or loss in model.network"),
-        BUSY_DISK("saturated disk of %s", "raise", "model.disk.read, write or iops"),
-        BUSY_CPU("saturated CPU of %s", "raise", "model.cpu.cores"),
-        BUSY_NETWORK("saturated network interface of %s", "raise", "model.network.bandwidth"),
+        REWRITING_CORE(
+                "one core of %s per stream, rewriting rows",
+                "raise", "model.streaming_connections_per_host", "cpu.per_rewritten_mib"),
+        REWRITING_THREADS("receiving threads of %s, each rewriting rows", "", "", "cpu.per_rewritten_mib"),
+        COPYING_CORE("one core of %s per stream", "", "", "cpu.per_streamed_mib"),
+        LINK("bandwidth of the link to %s", "", ""),
+        NETWORK_OUT("network interface of %s, sending", "", "", "network.bandwidth"),
+        NETWORK_IN("network interface of %s, receiving", "", "", "network.bandwidth"),
+        DISK_READ("disk of %s, reading", "", "", "disk.read"),
+        DISK_WRITE("disk of %s, writing", "", "", "disk.write"),
+        LATENCY("round trips and losses of the link to %s", "", "", "network.latency", "network.inter_dc_latency"),
+        BUSY_DISK("saturated disk of %s", "", "", "disk.read", "disk.write", "disk.iops"),
+        BUSY_CPU("saturated CPU of %s", "", "", "cpu.cores"),
+        BUSY_NETWORK("saturated network interface of %s", "", "", "network.bandwidth"),
         SESSION_OVERHEAD("round trips of sessions and files; no resource was saturated", "", ""),
         COMPACTION_THROTTLE("compaction throttle of %s", "raise", "model.compaction_throughput"),
-        DISK_COPY("disk of %s, rewriting SSTables", "raise", "model.disk.read and write"),
-        CLEANUP_CORES("one core of %s per SSTable, rewriting rows", "lower", "model.cpu.per_rewritten_mib"),
-        VALIDATION("Merkle tree validation", "raise", "model.disk.read"),
+        DISK_COPY("disk of %s, rewriting SSTables", "", "", "disk.read", "disk.write"),
+        CLEANUP_CORES("one core of %s per SSTable, rewriting rows", "", "", "cpu.per_rewritten_mib"),
+        VALIDATION("Merkle tree validation", "", "", "disk.read"),
         RING_DELAY("ring delay", "lower", "model.ring_delay"),
         JOIN_DELAYS(
                 "ring delay and waits for gossip to settle", "lower", "model.ring_delay and model.gossip_settle_wait"),
@@ -64,10 +66,18 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         private final String verb;
         private final String setting;
 
-        Kind(String text, String verb, String setting) {
+        @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
+        private final List<String> hardwareKeys;
+
+        Kind(String text, String verb, String setting, String... hardwareKeys) {
             this.text = text;
             this.verb = verb;
             this.setting = setting;
+            this.hardwareKeys = List.of(hardwareKeys);
+        }
+
+        public List<String> hardwareKeys() {
+            return hardwareKeys;
         }
     }
 
@@ -81,7 +91,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         return new Limit(kind, node, bytesPerSecond, Duration.ZERO);
     }
 
-    /** Returns the key of the scenario that would shorten this time, or an empty string if there is none. */
+    /** Returns the setting with which an operator can shorten this time, or an empty string if there is none. */
     @JsonProperty
     public String setting() {
         return kind.setting;

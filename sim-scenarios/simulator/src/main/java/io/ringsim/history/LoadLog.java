@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A utilization is a mean over at least one second. A node is sampled when its load is about to change, and again a
  * second later. Peaks and times in overload therefore do not depend on the length of the run, and an idle node costs
- * almost nothing.
+ * almost nothing. A peak covers all nodes, and a mean those that are members at the time.
  */
 @SuppressWarnings("EnumOrdinal")
 public final class LoadLog {
@@ -45,17 +45,22 @@ public final class LoadLog {
     private static final class Interval {
         private final NodeLoad load;
         private final Duration from;
+        private final boolean isMember;
         private final double[] percent = new double[RESOURCES.length];
         private long nanos;
 
         Interval(NodeLoad load, Duration from, long nanos) {
             this.load = load;
             this.from = from;
+            this.isMember = load.isMember;
             this.nanos = nanos;
         }
 
         /** Extends this interval by the next one, if their utilizations are about equal. */
         boolean tryMerge(Interval next) {
+            if (isMember != next.isMember) {
+                return false;
+            }
             for (int i = 0; i < percent.length; i++) {
                 if (Math.abs(percent[i] - next.percent[i]) > MERGE_TOLERANCE) {
                     return false;
@@ -78,8 +83,13 @@ public final class LoadLog {
         private final long[] loggedPercent = new long[RESOURCES.length];
         /** The utilizations of the node's last interval that has been added to the gauges. */
         private final double[] percentInGauges = new double[RESOURCES.length];
+        /** Whether the node was a member in that interval. */
+        private final boolean[] isMemberInGauges = new boolean[RESOURCES.length];
         /** The pending interval into which the next sample may be merged, if there is one. */
         private @Nullable Interval lastInterval;
+
+        /** Whether the node was a member at the last sample. */
+        private boolean isMember;
 
         private long sampledAtNanos;
         private long compactionBytes;
@@ -88,6 +98,7 @@ public final class LoadLog {
         NodeLoad(NodeInspector node, long now) {
             this.node = node;
             this.sampledAtNanos = now;
+            this.isMember = node.ownsTokens();
         }
 
         /** Takes over the utilizations of an interval that differ from the logged ones, and returns whether any did. */
@@ -208,6 +219,7 @@ public final class LoadLog {
         }
         load.sampledAtNanos += nanos;
         var interval = new Interval(load, ring.now().minusNanos(nanos), nanos);
+        load.isMember = load.node.ownsTokens();
         for (int i = 0; i < RESOURCES.length; i++) {
             long totalNanos = load.node.demandNanos(RESOURCES[i]);
             // The total decreases when a disk is replaced, because a new disk counts from 0.
@@ -262,16 +274,21 @@ public final class LoadLog {
     private void fillGauge(int resource) {
         var gauge = gauges.of(RESOURCES[resource]);
         var tally = tally(resource);
+        boolean needsNewTally = false;
         for (int i = 0; i < pendingIntervals.size(); i++) {
             var interval = pendingIntervals.get(i);
             var load = interval.load;
             tally.replace(load.node.id(), load.percentInGauges[resource], interval.percent[resource]);
             load.percentInGauges[resource] = interval.percent[resource];
+            // A tally can replace only the values of members.
+            needsNewTally |= !interval.isMember || !load.isMemberInGauges[resource];
+            load.isMemberInGauges[resource] = interval.isMember;
 
             boolean isLastAtThisTime = i + 1 == pendingIntervals.size()
                     || !pendingIntervals.get(i + 1).from.equals(interval.from);
             if (isLastAtThisTime) {
-                tally = tally.isStale() ? tally(resource) : tally;
+                tally = needsNewTally || tally.isStale() ? tally(resource) : tally;
+                needsNewTally = false;
                 tally.addTo(gauge, interval.from);
             }
         }
@@ -279,7 +296,13 @@ public final class LoadLog {
 
     private Gauge.Tally tally(int resource) {
         var tally = new Gauge.Tally();
-        loadsByNode.forEach((node, load) -> tally.add(node, load.percentInGauges[resource]));
+        loadsByNode.forEach((node, load) -> {
+            if (load.isMemberInGauges[resource]) {
+                tally.add(node, load.percentInGauges[resource]);
+            } else {
+                tally.addToHighest(node, load.percentInGauges[resource]);
+            }
+        });
         return tally;
     }
 

@@ -14,8 +14,8 @@ import java.util.Optional;
  *
  * @param clients the requests that arrived in the phase; there may be none
  * @param resources one entry for each kind of resource; none if the phase is shorter than a second
- * @param fullestDisk the highest use of a disk. Unless the timeline waits after the change, the compactions that the change
- *     causes count as a part of it, and the phase after it has the final use.
+ * @param fullestDisk the highest use of a disk. The last phase includes the compactions that are pending at the end of
+ *     the run.
  */
 public record PhaseRun(
         Phase phase,
@@ -25,7 +25,7 @@ public record PhaseRun(
         List<ResourceUse> resources,
         Optional<OperationFacts.Disk> fullestDisk) {
 
-    /** The minute in which declared traffic had its highest error rate, or else its highest p99. */
+    /** The minute in which declared traffic had its highest error rate. */
     public record WorstMinute(Duration from, RequestStats clients) {}
 
     /**

@@ -80,6 +80,6 @@ public record RepairSpace(NodeId node, long missingBytes, long streamedBytes, lo
         return fitsAfterCompaction()
                 ? text + "; repair streams that from each replica, up to " + Amounts.bytes(streamedBytes)
                         + ", so repair a few ranges at a time and let compaction finish"
-                : text + " with its new ranges; free some space, or add nodes first";
+                : text + " with its new ranges; " + Risks.MORE_SPACE;
     }
 }

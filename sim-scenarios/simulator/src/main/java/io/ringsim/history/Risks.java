@@ -59,9 +59,9 @@ public final class Risks {
      */
     private static final double INCREMENTAL_HEADROOM = 0.2;
 
-    static final String MORE_SPACE = "free some space, or add nodes first";
+    static final String MORE_SPACE = "free some space, or use larger disks";
     static final String LIST_SSTABLES =
-            "to know, give the sizes of the *-Data.db files (sstables: [...] in a scenario, or --with a listing)";
+            "to know, give the *-Data.db sizes (sstables or max_sstable_size, or --with a listing)";
     private static final String REPAIR = "run repair afterwards";
 
     private Risks() {}
@@ -174,7 +174,7 @@ public final class Risks {
     public static Warning uncertainPeak(String top, String bound) {
         return Warning.of(
                         WarningKind.UNCERTAIN_PEAK,
-                        "with other SSTable sizes, compaction could take a disk to " + top,
+                        "with other SSTable sizes, the space needed could reach " + top,
                         LIST_SSTABLES)
                 .withSubject(bound);
     }

@@ -2,7 +2,6 @@ package io.ringsim.history;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.ringsim.data.Amounts;
-import io.ringsim.metric.LatencyHistogram;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.copy.CopyStyle;
@@ -327,9 +326,10 @@ public sealed interface RunEvent {
      * percentiles of several events, add their {@link #latencyCounts}.
      *
      * @param millis the length of the interval, which ends at {@code at}; five seconds at first, and of any length in a long run
-     * @param longestMs the latency of the slowest request, successful or not, in milliseconds
+     * @param longestMs the latency of the slowest request, successful or not, in milliseconds; 0 for declared traffic
      * @param errors {@code KIND:COUNT} for each kind of error
-     * @param latencies a histogram: {@code MICROS:COUNT} for each bucket that is not empty, by ascending upper bound
+     * @param latencies a histogram: {@code MICROS:COUNT} for each bucket that is not empty, by ascending upper bound;
+     *     empty for declared traffic
      */
     @JsonTypeName("requests")
     record RequestsCounted(
@@ -367,9 +367,19 @@ public sealed interface RunEvent {
                     requests.get(0).level().name(),
                     stats.succeeded(),
                     stats.failed(),
-                    stats.max().toMillis(),
+                    stats.max().orElse(Duration.ZERO).toMillis(),
                     count(requests.stream().filter(request -> !request.isSuccess()), MeasuredRequest::error),
-                    count(requests.stream(), request -> LatencyHistogram.upperBound(request.latency())));
+                    count(requests.stream().filter(MeasuredRequest::hasLatency), RequestsCounted::bucketOf));
+        }
+
+        /**
+         * Returns the upper bound of a latency's bucket, in microseconds. As in HdrHistogram, each doubling of the latency
+         * is divided into 64 equal buckets, so a bucket is at most 1.6 % wide.
+         */
+        private static long bucketOf(MeasuredRequest request) {
+            long micros = (request.latency().toNanos() + 999) / 1000;
+            long width = Math.max(1, Long.highestOneBit(micros) / 64);
+            return (micros + width - 1) / width * width;
         }
 
         private static <T extends Comparable<T>> List<String> count(

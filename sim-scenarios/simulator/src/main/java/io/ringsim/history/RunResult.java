@@ -15,6 +15,7 @@ import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.metric.StepTimes;
 import io.ringsim.operation.Operation;
+import io.ringsim.process.LoadRatio;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -23,6 +24,7 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
@@ -57,8 +59,9 @@ import org.immutables.value.Value;
  * @param steps the steps of the timeline that started, in that order
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload or declared traffic
+ * @param load the requests of the busiest nodes relative to the start; empty without declared traffic
  * @param phases the requests and the load before, during and after the change
- * @param worstMinute the minute with the worst requests of declared traffic; empty without such traffic
+ * @param worstMinute the minute with the highest error rate of declared traffic; empty without such traffic
  * @param earlyEnd why the run ended before the ring had settled; empty if it did not
  * @param probes how often the nodes reached each probe, by name; only those that they reached
  * @param assertions how often each assertion was evaluated, by name; only those that were
@@ -114,6 +117,7 @@ public record RunResult(
         List<NodeRun> nodes,
 
         Optional<ClientsRun> clients,
+        Optional<LoadRatio> load,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
         Optional<EarlyEnd> earlyEnd,
@@ -208,6 +212,7 @@ public record RunResult(
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -245,9 +250,25 @@ public record RunResult(
 
     /**
      * Returns the text that follows the verdict: first any lost data, then the {@link #headline} and the details of the
-     * failure. For a run that passed, the text names lost data or a serious warning, and is otherwise empty.
+     * failure. For a run that passed, the text names lost data or a serious warning, and is otherwise empty. It
+     * ends with the {@linkplain Warning#caveat caveats} of the warnings.
      */
     public String summary() {
+        var caveats =
+                warnings.stream().flatMap(warning -> warning.caveat().stream()).toList();
+        var text = describeOutcome();
+        if (caveats.isEmpty()) {
+            return text;
+        }
+        return (text.isEmpty() ? "but " : text + "; ") + String.join("; ", caveats);
+    }
+
+    /** Returns the most severe warning of a kind, if there is any. */
+    public Optional<Warning> warningOf(WarningKind kind) {
+        return warnings.stream().filter(warning -> warning.kind() == kind).findFirst();
+    }
+
+    private String describeOutcome() {
         var details = headline().isEmpty()
                 ? reason
                 : failedOperation()
@@ -284,7 +305,9 @@ public record RunResult(
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public Optional<String> remedy() {
         boolean repairRestores = profile.equals(Optional.of(Profile.RINGSIM.toString()));
-        return failedOperation().flatMap(failed -> failed.remedy(repairRestores));
+        boolean hasDiskFullFault =
+                faults.stream().anyMatch(fault -> fault.fault().equals(DiskFull.NAME));
+        return failedOperation().flatMap(failed -> failed.remedy(repairRestores, hasDiskFullFault));
     }
 
     /** Returns the consequence of the highest-ranked serious warning. Failed requests count as such a warning. */
@@ -382,8 +405,8 @@ public record RunResult(
          */
         FAILED,
         /**
-         * The run was interrupted or reached its time or event limit before it finished, and nothing had failed until
-         * then.
+         * The run was interrupted or reached its time or event limit before it finished, or an expectation is about
+         * errors that were not checked. Nothing has failed.
          */
         UNDECIDED
     }
@@ -588,7 +611,8 @@ public record RunResult(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean sampled) {
         /** The form in which the field {@code latencies} of the JSON repeats the groups by type. */
-        record TypeLatency(String kind, Duration median, Duration p99, Duration longest) {}
+        record TypeLatency(
+                String kind, Optional<Duration> median, Optional<Duration> p99, Optional<Duration> longest) {}
 
         public ClientsRun {
             groups = List.copyOf(groups);
@@ -601,13 +625,12 @@ public record RunResult(
                 DeclaredRequests declared,
                 List<StepRun> steps,
                 List<RequestCounts> attempts) {
-            var allRequests = declared.combineWith(measured);
             var groups = RequestGroup.of(measured, declared, steps);
             return new ClientsRun(
                     ClientsSummary.of(measured, declared, groups),
-                    RequestStats.of(allRequests, any -> true),
-                    RequestStats.of(allRequests, request -> request.type().isWrite()),
-                    RequestStats.of(allRequests, request -> request.type().isRead()),
+                    declared.statsWith(measured, any -> true),
+                    declared.statsWith(measured, request -> request.type().isWrite()),
+                    declared.statsWith(measured, request -> request.type().isRead()),
                     groups,
                     attempts,
                     measured.stream().anyMatch(request -> request.standsFor() > 0));
@@ -621,6 +644,7 @@ public record RunResult(
         @JsonProperty
         List<TypeLatency> latencies() {
             return groups(RequestGroup.Dimension.TYPE).stream()
+                    .filter(type -> type.stats().max().isPresent())
                     .map(type -> new TypeLatency(
                             type.name(),
                             type.stats().p50(),
@@ -633,7 +657,7 @@ public record RunResult(
     /**
      * An expectation and its result.
      *
-     * @param status passed, failed, or skipped if the run ended while the result could still change
+     * @param status passed, failed, or skipped if the run ended while the result could still change, or did not check it
      * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
      * @param evidence the violation that the detail names first, if any
      * @param missed the threshold of a client metric that is not met, if any
@@ -689,11 +713,16 @@ public record RunResult(
 
         /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */
         public static ExpectationRun skipped(String name, String earlyEnd) {
+            return unchecked(name, "the run ended early: " + earlyEnd);
+        }
+
+        /** Returns the result of an expectation that the run cannot decide. */
+        public static ExpectationRun unchecked(String name, String reason) {
             return new ExpectationRun(
                     name,
                     CheckResult.Status.SKIPPED,
                     /* passed= */ false,
-                    "the run ended early: " + earlyEnd,
+                    reason,
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());

@@ -94,18 +94,24 @@ public final class RunText {
         if (!differsFromPeak || isNearlyEmpty(disk)) {
             return Optional.empty();
         }
+        String range = describePeakRange(disk).orElse("the SSTable sizes do not change the peak");
         return disk.required()
-                .map(required -> describePeakRange(disk) + "; required, without compactions: " + required.formatUsage()
-                        + " on " + required.node());
+                .map(required -> range + "; required, without compactions: " + required.formatUsage() + " on "
+                        + required.node());
     }
 
-    private static String describePeakRange(DiskUse disk) {
-        if (disk.range().isEmpty()) {
-            return "none";
+    /** Describes the lowest and the highest peak, with their nodes if the disks differ in size; empty if there is no range. */
+    private static Optional<String> describePeakRange(DiskUse disk) {
+        if (disk.range().isEmpty() || isNearlyEmpty(disk)) {
+            return Optional.empty();
         }
         var lowest = disk.range().get(0);
         var highest = disk.range().get(1);
-        return lowest.formatUsage() + " to " + highest.formatUsage() + ", depending on the SSTable sizes";
+        // Percentages of different disks need their nodes, or else the bytes can seem to fall.
+        String ends = lowest.capacity().equals(highest.capacity())
+                ? lowest.formatUsage() + " to " + highest.formatUsage()
+                : lowest + " to " + highest;
+        return Optional.of(ends + (disk.mayLackSpace() ? " needed" : "") + ", depending on the SSTable sizes");
     }
 
     private static long onePercentOf(long bytes) {
@@ -162,7 +168,9 @@ public final class RunText {
             }
         }
         boolean servesReads = overload.resource() == NodeResource.DISK || overload.resource() == NodeResource.CPU;
-        if (servesReads && overload.sstablesPerRead() >= MANY_SSTABLES) {
+        boolean hasReads =
+                run.clients().stream().anyMatch(clients -> clients.reads().count() > 0);
+        if (servesReads && hasReads && overload.sstablesPerRead() >= MANY_SSTABLES) {
             text += "; a compaction backlog of " + Amounts.bytes(overload.compactionBacklog())
                     + " made each read visit up to " + Amounts.decimal(overload.sstablesPerRead(), 1) + " SSTables";
         }

@@ -59,7 +59,7 @@ public final class RunWarnings {
     private static Optional<Warning> noAcknowledgedWrite(RunResult run) {
         return run.clients()
                 .map(RunResult.ClientsRun::writes)
-                .filter(writes -> writes.attempts() > 0 && writes.succeeded() == 0)
+                .filter(writes -> writes.attempts() > 0 && writes.failed() == writes.count())
                 .map(writes -> Warning.of(
                         NO_ACKNOWLEDGED_WRITE, "no write was acknowledged, so none could be lost", /* remedy= */ ""));
     }

@@ -1,22 +1,24 @@
 package io.ringsim.metric;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.setup.RequestRate;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * A selection of the requests that tables declare with {@code reads:} and {@code writes:}. These requests are not sent
- * one by one. They are recorded as rates and distributions, so any period has exact counts and a whole distribution of
- * latencies.
+ * one by one. They are recorded as rates and shares of outcomes, so any period has exact counts. They have no latency.
  *
  * @param series the recorded traffic of all tables
  * @param periods the selected time
@@ -29,17 +31,24 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
     /** A time after the end of any run. */
     private static final Duration FOREVER = ChronoUnit.MILLENNIA.getDuration();
 
-    /** Reduces a histogram to about 60 buckets, which are densest in its tail. */
-    private static final double COARSE_MIN_SHARE = 0.1;
+    /**
+     * The outcomes of a table's reads or writes at one time.
+     *
+     * @param shares the share of each kind of outcome, which an example request represents
+     * @param isUnchecked whether the network can make further requests time out
+     * @param mayLoseWrites whether the network can have made replicas miss writes, without any record of them
+     */
+    public record Outcomes(Map<MeasuredRequest, Double> shares, boolean isUnchecked, boolean mayLoseWrites) {
+        public static final Outcomes NONE =
+                new Outcomes(Collections.emptyMap(), /* isUnchecked= */ false, /* mayLoseWrites= */ false);
+    }
 
     /**
      * The reads or the writes of one table.
      *
-     * @param outcomes the outcomes, keyed by the time from which they apply. Each kind of outcome is represented by an
-     *     example request. Its histogram holds the shares of the rate, by the latency to add to the example's own
-     *     latency. The last entry is empty once the traffic has stopped.
+     * @param outcomes the outcomes, keyed by the time from which they apply. The last entry is empty once the traffic has stopped.
      */
-    public record Series(RequestRate rate, NavigableMap<Duration, Map<MeasuredRequest, LatencyHistogram>> outcomes) {
+    public record Series(RequestRate rate, NavigableMap<Duration, Outcomes> outcomes) {
         /** Splits a period at each change of the outcomes, and adds one part for each piece and kind of outcome. */
         private void addParts(Period period, List<Part> parts) {
             var from = period.from();
@@ -47,9 +56,9 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
                 var nextChange = Objects.requireNonNullElse(outcomes.higherKey(from), period.until());
                 var piece = new Period(from, nextChange).intersect(period);
                 double requestCount = rate.requestsBy(piece.until()) - rate.requestsBy(from);
-                var sharesByKind =
-                        Objects.requireNonNull(outcomes.floorEntry(from)).getValue();
-                sharesByKind.forEach((kind, shares) -> parts.add(new Part(piece, kind, shares, requestCount)));
+                var current = Objects.requireNonNull(outcomes.floorEntry(from)).getValue();
+                current.shares.forEach(
+                        (kind, share) -> parts.add(new Part(piece, kind, share * requestCount, current.isUnchecked)));
                 from = piece.until();
             }
         }
@@ -62,8 +71,8 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
         }
     }
 
-    /** A period in which one kind of outcome has constant shares of some requests. */
-    private record Part(Period period, MeasuredRequest kind, LatencyHistogram shares, double requestCount) {}
+    /** A period in which one kind of outcome has a constant share of the requests. */
+    private record Part(Period period, MeasuredRequest kind, double requestCount, boolean isUnchecked) {}
 
     /** Returns the selected requests that arrive in the given periods. */
     public DeclaredRequests inPeriods(List<Period> otherPeriods) {
@@ -93,38 +102,64 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
     }
 
     /**
-     * Returns the given requests, plus one weighted request for each kind of outcome and latency of this selection. The
-     * weighted requests have no meaningful arrival time.
+     * Returns the given requests, plus one weighted request for each kind of outcome of this selection.
      */
     public List<MeasuredRequest> combineWith(List<MeasuredRequest> sent) {
         if (series.isEmpty()) {
             return sent;
         }
-        var combined = weightedRequests(/* minShare= */ 0);
+        var combined = new ArrayList<>(weightedRequests());
         combined.addAll(sent);
         return combined;
     }
 
-    /** Returns fewer weighted requests, which are precise enough for a chart. */
-    public List<MeasuredRequest> coarseRequests() {
-        return weightedRequests(COARSE_MIN_SHARE);
-    }
-
-    private List<MeasuredRequest> weightedRequests(double minShare) {
-        var counts = new LinkedHashMap<MeasuredRequest, LatencyHistogram>();
+    /** Returns one weighted request for each kind of outcome. These requests have no meaningful times. */
+    public List<MeasuredRequest> weightedRequests() {
+        var counts = new LinkedHashMap<MeasuredRequest, Double>();
         for (var part : parts()) {
-            counts.computeIfAbsent(part.kind, any -> new LatencyHistogram()).add(part.shares, part.requestCount);
+            counts.merge(part.kind, part.requestCount, Double::sum);
         }
         var weightedRequests = new ArrayList<MeasuredRequest>();
-        counts.forEach((kind, histogram) -> histogram.forEach(
-                minShare,
-                (latency, count) -> weightedRequests.add(
-                        kind.weightedCopy(count, Duration.ZERO, kind.latency().plus(latency)))));
+        counts.forEach((kind, count) -> {
+            if (Math.round(count) > 0) {
+                weightedRequests.add(kind.weightedCopy(Math.round(count), Duration.ZERO, Duration.ZERO));
+            }
+        });
         return weightedRequests;
     }
 
     public RequestStats stats() {
-        return RequestStats.of(weightedRequests(/* minShare= */ 0), any -> true);
+        return statsWith(List.of(), any -> true);
+    }
+
+    /** Returns the statistics of those requests of this selection, and of the given ones, that match a predicate. */
+    public RequestStats statsWith(List<MeasuredRequest> sent, Predicate<MeasuredRequest> matches) {
+        double uncheckedCount = parts().stream()
+                .filter(part -> part.isUnchecked && part.kind.isSuccess() && matches.test(part.kind))
+                .mapToDouble(Part::requestCount)
+                .sum();
+        return RequestStats.of(combineWith(sent), matches, Math.round(uncheckedCount));
+    }
+
+    /** Returns a sentence on the time in which more of these requests may have failed; empty if all errors are counted. */
+    public Optional<String> describeUnchecked() {
+        var uncheckedPeriods =
+                parts().stream().filter(Part::isUnchecked).map(Part::period).toList();
+        return Period.spanOf(uncheckedPeriods)
+                .map(span -> "the errors of declared traffic were not checked between "
+                        + Amounts.duration(span.from()) + " and " + Amounts.duration(span.until())
+                        + ", because a lossy, slow or limited link can time out requests;"
+                        + " measure a workload, and select it with workload: NAME");
+    }
+
+    /** Returns a sentence if more of these requests may have missed data than were counted; otherwise empty. */
+    public Optional<String> describeUncountedReads() {
+        boolean mayLoseWrites = series.stream()
+                .flatMap(traffic -> traffic.outcomes.values().stream())
+                .anyMatch(Outcomes::mayLoseWrites);
+        return mayLoseWrites && !periodsOf(request -> request.type().isRead()).isEmpty()
+                ? Optional.of("reads that miss writes because of a lossy, slow or limited link were not counted")
+                : Optional.empty();
     }
 
     /** Returns the disjoint periods in which some of the requests match a predicate, in time order. */

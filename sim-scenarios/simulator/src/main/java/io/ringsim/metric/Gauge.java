@@ -17,7 +17,7 @@ public final class Gauge {
      *
      * @param highest the value on the node that has the highest, or the value of the whole ring
      * @param node that node
-     * @param mean the mean over the nodes
+     * @param mean the mean over the nodes that count for it
      */
     public record Sample(Duration at, double highest, Optional<NodeId> node, double mean) {}
 
@@ -30,12 +30,17 @@ public final class Gauge {
         private boolean isStale;
 
         public void add(NodeId nodeId, double value) {
+            addToHighest(nodeId, value);
+            sum += value;
+            count++;
+        }
+
+        /** Adds a node that does not count for the mean. */
+        public void addToHighest(NodeId nodeId, double value) {
             if (node == null || value > highest) {
                 highest = value;
                 node = nodeId;
             }
-            sum += value;
-            count++;
         }
 
         /** Changes the value of a node that has been added. */
@@ -58,7 +63,7 @@ public final class Gauge {
         /** Adds the sample to a gauge, unless no node had a value. */
         public void addTo(Gauge gauge, Duration at) {
             if (node != null) {
-                gauge.add(new Sample(at, highest, Optional.of(node), sum / count));
+                gauge.add(new Sample(at, highest, Optional.of(node), sum / Math.max(1, count)));
             }
         }
     }

@@ -4,7 +4,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.TreeMap;
  * @param table the metrics of the run
  * @param requests the requests of each workload, and those of the timeline's statements, in the order of their ends
  * @param changes the period of each operation, and of each step that is not a wait
- * @param extension the time that was added after the timeline to measure declared traffic, if any; no duration includes it
+ * @param extension the time that was added after the timeline to measure declared traffic and latencies, if any; no duration includes it
  * @param steps the steps that have started; a running step ends now
  */
 public record Measurements(
@@ -71,16 +70,15 @@ public record Measurements(
         return Scope.ofClients(this).inWindow(period, period.until()).stats();
     }
 
-    /** Returns the minute in which declared traffic had the highest error rate, or else the highest p99; empty without such traffic. */
+    /** Returns the minute in which declared traffic had the highest error rate; empty without such traffic. */
     public Optional<Period> worstMinute() {
-        var minutes = new TreeMap<RequestStats, Period>(
-                Comparator.comparingDouble(RequestStats::errorRate).thenComparing(RequestStats::p99));
+        var minutes = new TreeMap<Double, Period>();
         // The map keeps the earliest of the minutes that are equally bad.
         Scope.ofDeclared(this)
                 .forEachWindow(
                         Duration.ofMinutes(1),
                         WORST_MINUTE_STEP,
-                        (minute, scope) -> minutes.putIfAbsent(scope.stats(), minute));
+                        (minute, scope) -> minutes.putIfAbsent(scope.stats().errorRate(), minute));
         return Optional.ofNullable(minutes.lastEntry()).map(Map.Entry::getValue);
     }
 
@@ -92,7 +90,7 @@ public record Measurements(
                 requests,
                 DeclaredRequests.NONE,
                 changes,
-                List.of(),
+                extension,
                 steps,
                 operations,
                 sessions,

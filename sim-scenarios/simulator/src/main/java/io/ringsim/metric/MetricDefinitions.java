@@ -21,6 +21,8 @@ import static io.ringsim.metric.MetricTable.WORST_DISK;
 import static io.ringsim.metric.RequestStatistic.AVAILABILITY;
 import static io.ringsim.metric.RequestStatistic.ERROR_RATE;
 import static io.ringsim.metric.RequestStatistic.FAILED;
+import static io.ringsim.metric.RequestStatistic.INCOMPLETE_RATE;
+import static io.ringsim.metric.RequestStatistic.INCOMPLETE_READS;
 import static io.ringsim.metric.RequestStatistic.MAX;
 import static io.ringsim.metric.RequestStatistic.MEAN;
 import static io.ringsim.metric.RequestStatistic.OUTAGE;
@@ -185,6 +187,18 @@ final class MetricDefinitions {
                 "Highest age of a write that a read missed",
                 PEAK,
                 scope -> scope.ofStaleness(staleness -> staleness.maxAge().toNanos() / 1e9));
+        addRequestStatistic(
+                INCOMPLETE_READS,
+                COUNT,
+                "Reads that can have missed data, because all replicas that they reached lacked it",
+                TOTAL,
+                scope -> scope.ofIncompleteReads((incomplete, reads) -> incomplete));
+        addRequestStatistic(
+                INCOMPLETE_RATE,
+                PERCENT,
+                "Share of the reads that can have missed data",
+                NONE,
+                scope -> scope.ofIncompleteReads((incomplete, reads) -> 100 * incomplete / reads));
     }
 
     private void addRequestStatistic(
@@ -199,21 +213,32 @@ final class MetricDefinitions {
         };
         var metric = new Metric(statistic.metricName(), unit, direction, description);
         var title = Optional.of(statistic.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        List<Trait> traits = List.of(MEAN, MAX, AVAILABILITY).contains(statistic) ? List.of(DETAIL) : List.of();
+        boolean isDetail = List.of(MEAN, MAX, AVAILABILITY, INCOMPLETE_RATE).contains(statistic);
+        List<Trait> traits = isDetail ? List.of(DETAIL) : List.of();
         rows.add(new Row(
                 metric, REQUESTS, growth, (scope, any) -> formula.apply(scope), Optional.of(statistic), title, traits));
     }
 
     private void addLoad() {
         for (var resource : NodeResource.values()) {
-            var name = resource == NodeResource.DISK
-                    ? "disk_busy"
-                    : resource.name().toLowerCase(Locale.ROOT);
+            var name = resource.metricPrefix();
             var quantity = resource.label() + " utilization";
-            var peak = lowerIsBetter(name + ".peak", PERCENT, "Highest " + quantity + " of a node");
-            add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
-            var mean = lowerIsBetter(name + ".mean", PERCENT, "Mean " + quantity + " of all nodes");
-            add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)), DETAIL);
+            var demand = resource.label() + " demand, as a share of the capacity";
+            var peak = lowerIsBetter(name + ".peak", PERCENT, "Highest " + demand + " of a node");
+            add(
+                    peak,
+                    GAUGES,
+                    PEAK,
+                    scope -> labelOverload(scope.peak(scope.gauges().of(resource))));
+            setTitle("peak " + quantity);
+            var mean = lowerIsBetter(name + ".mean", PERCENT, "Mean " + demand + " of the members");
+            add(
+                    mean,
+                    GAUGES,
+                    NONE,
+                    scope -> labelOverload(scope.mean(scope.gauges().of(resource))),
+                    DETAIL);
+            setTitle("mean " + quantity);
             var saturated = lowerIsBetter(
                     name + ".saturated", SECONDS, "Time with a " + quantity + " of at least 98% on any node");
             add(
@@ -221,6 +246,7 @@ final class MetricDefinitions {
                     GAUGES,
                     TOTAL,
                     scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource)));
+            setTitle(resource.label() + " saturation time");
         }
         addPeakAndEnd(
                 "compaction_backlog",
@@ -234,6 +260,13 @@ final class MetricDefinitions {
                 lowerIsBetter("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults");
         add(drainTime, GAUGES, TOTAL, Scope::drainTime);
         setTitle("hint delivery");
+    }
+
+    /** Labels a value above 100 %, which cannot be a share of the time. */
+    private static Reading labelOverload(Reading demand) {
+        return Math.round(demand.value()) > 100
+                ? new Reading(demand.value(), ("demand " + demand.detail()).strip(), demand.at())
+                : demand;
     }
 
     private static Metric lowerIsBetter(String name, Unit unit, String description) {
@@ -278,7 +311,10 @@ final class MetricDefinitions {
     }
 
     private void addLatency(
-            RequestStatistic statistic, String title, Growth growth, Function<RequestStats, Duration> latency) {
+            RequestStatistic statistic,
+            String title,
+            Growth growth,
+            Function<RequestStats, Optional<Duration>> latency) {
         addRequestStatistic(statistic, MILLISECONDS, title + " latency", growth, scope -> scope.latency(latency));
     }
 }

@@ -59,6 +59,20 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         return row.traits().contains(MetricTable.Trait.DISK_SPACE);
     }
 
+    public boolean isLatency() {
+        return row.statistic().filter(RequestStatistic::isLatency).isPresent();
+    }
+
+    /** Returns a sentence on the errors that this metric leaves out; empty if it counts all of them, or is not about errors. */
+    public Optional<String> describeUnchecked(Measurements run) {
+        if (row.statistic().filter(RequestStatistic::countsIncompleteReads).isPresent()) {
+            return run.declared().describeUncountedReads();
+        }
+        return row.statistic()
+                .filter(RequestStatistic::countsErrors)
+                .flatMap(any -> scope(run).describeUnchecked());
+    }
+
     /** Returns a bound in the metric's unit, for error messages. */
     public String exampleBound() {
         return metric.unit().example;
@@ -94,7 +108,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     /**
      * Returns a latency, an error rate or an availability for each phase of the run. A phase with too few requests to
      * decide the given bound has a reading without a value. Such a phase is left out if it is shorter than a second,
-     * unless it is the phase after the change in a run with declared traffic.
+     * unless it is the phase after the change, for a latency or in a run with declared traffic.
      */
     public Map<Phase, Reading> readPhases(double bound, Measurements run) {
         var wholeRun = scope(run);
@@ -103,11 +117,10 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
             var phase = entry.getKey();
             var period = entry.getValue();
             var scope = wholeRun.inWindow(period, period.until());
-            boolean isAfterWithDeclaredTraffic =
-                    phase == Phase.AFTER && !run.declared().series().isEmpty();
+            boolean isExtended = isLatency() || !run.declared().series().isEmpty();
             if (canDecide(scope, bound)) {
                 readings.put(phase, read(scope));
-            } else if (period.length().toSeconds() > 0 || isAfterWithDeclaredTraffic) {
+            } else if (period.length().toSeconds() > 0 || (phase == Phase.AFTER && isExtended)) {
                 readings.put(phase, Reading.none("too few requests"));
             }
         }
@@ -129,27 +142,29 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     private boolean canDecide(Scope scope, double bound) {
         var statistic = row.statistic().orElseThrow();
         double allowedShare = switch (statistic) {
-            case ERROR_RATE -> bound / 100;
+            case ERROR_RATE, INCOMPLETE_RATE -> bound / 100;
             case AVAILABILITY -> 1 - bound / 100;
             case MEAN -> TAIL_OF_MEAN;
             default -> 1 - statistic.quantile();
         };
-        // The bound is a percentage for an error rate or an availability, and in milliseconds for a latency.
-        Predicate<MeasuredRequest> exceedsBound = metric.unit() == Metric.Unit.PERCENT
-                ? request -> !request.isSuccess()
-                : request -> request.latency().toNanos() / 1e6 > bound;
+        Predicate<MeasuredRequest> exceedsBound = switch (statistic) {
+            case ERROR_RATE, AVAILABILITY -> request -> !request.isSuccess();
+            case INCOMPLETE_RATE -> MeasuredRequest::canMissData;
+            default -> request -> request.latency().toNanos() / 1e6 > bound;
+        };
         return scope.canDecide(allowedShare, exceedsBound);
     }
 
     /**
-     * Returns the value in the last seconds of the {@linkplain Measurements#extension extension}, or empty if there is
-     * none. The ring would stay in that final state, so the value matters however short that part of the run is.
+     * Returns the value in the last seconds of the {@linkplain Measurements#extension extension}, or empty if they cannot
+     * decide the bound. The ring would stay in that final state, so the value matters however short that part of the run is.
      */
-    public Optional<Reading> readFinalState(Measurements run) {
+    public Optional<Reading> readFinalState(double bound, Measurements run) {
         for (var extension : run.extension()) {
             var finalPeriod = new Period(extension.until().minus(FINAL_TIME), extension.until()).intersect(extension);
-            var reading = read(scope(run).inWindow(finalPeriod, finalPeriod.until()));
-            if (reading.hasValue()) {
+            var scope = scope(run).inWindow(finalPeriod, finalPeriod.until());
+            var reading = read(scope);
+            if (reading.hasValue() && canDecide(scope, bound)) {
                 return Optional.of(new Reading(reading.value(), "at the end", Optional.of(finalPeriod.from())));
             }
         }
@@ -157,9 +172,8 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     }
 
     /**
-     * Returns for how long the selected datacenter had no coordinator, so that its declared requests went to other
-     * datacenters. Only the time after the datacenter's first request counts. Returns zero if no datacenter is
-     * selected.
+     * Returns for how long the selected datacenter got no declared requests, because its clients had moved or failed
+     * over. Only the time after the datacenter's first request counts. Returns zero if no datacenter is selected.
      */
     public Duration timeWithoutCoordinator(Measurements run) {
         var datacenter = groups.get(Dimension.DATACENTER);

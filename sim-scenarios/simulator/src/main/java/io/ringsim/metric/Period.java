@@ -21,7 +21,7 @@ public record Period(Duration from, Duration until) {
         return length().toNanos() / 1e9;
     }
 
-    boolean contains(Duration time) {
+    public boolean contains(Duration time) {
         return time.compareTo(from) >= 0 && time.compareTo(until) <= 0;
     }
 

@@ -156,7 +156,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         return new RequestGroup(
                 by,
                 name,
-                RequestStats.of(declaredInGroup.combineWith(sentInGroup), any -> true),
+                declaredInGroup.statsWith(sentInGroup, any -> true),
                 by.isPhase() || by == Dimension.ERROR ? List.of() : outagesOf(sentInGroup, declaredInGroup));
     }
 

@@ -18,7 +18,9 @@ public enum RequestStatistic {
     MAX,
     STALE_READS,
     STALE_RATE,
-    STALE_AGE;
+    STALE_AGE,
+    INCOMPLETE_READS,
+    INCOMPLETE_RATE;
 
     private final double quantile;
 
@@ -42,9 +44,26 @@ public enum RequestStatistic {
     public boolean needsEveryRequest(boolean isPerWindow) {
         return switch (this) {
             case FAILED, ERROR_RATE, AVAILABILITY, OUTAGE -> false;
-            case P999, MAX, STALE_READS, STALE_AGE -> true;
+            case P999, MAX, STALE_READS, STALE_AGE, INCOMPLETE_READS -> true;
             default -> isPerWindow;
         };
+    }
+
+    /** Returns whether this statistic is a latency, which declared traffic does not have. */
+    public boolean isLatency() {
+        return quantile > 0 || this == MEAN || this == MAX;
+    }
+
+    /** Returns whether this statistic changes if a request fails instead of succeeding, also for declared traffic. */
+    public boolean countsErrors() {
+        return switch (this) {
+            case THROUGHPUT, FAILED, ERROR_RATE, AVAILABILITY, OUTAGE -> true;
+            default -> false;
+        };
+    }
+
+    boolean countsIncompleteReads() {
+        return this == INCOMPLETE_READS || this == INCOMPLETE_RATE;
     }
 
     /** Returns the name of the metric of all requests. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * of the metrics, which {@link MetricDefinitions} refers to. Not thread-safe.
  *
  * <p>Requests either were sent one by one, or are {@linkplain DeclaredRequests declared}. The <em>extension</em> is
- * time that was added after the timeline to measure declared requests, and it does not count in durations.
+ * time that was added after the timeline to measure declared requests and latencies, and it does not count in durations.
  */
 final class Scope {
     /** The number of slow or failed requests that a small sample can contain by coincidence. */
@@ -97,11 +98,16 @@ final class Scope {
             }
         }
 
-        // Only declared traffic runs during the extension. If the groups select none of that traffic, the scope ends
+        // Workloads usually stop before the extension. If the groups select no declared traffic, the scope ends
         // with the last sent request, so that the idle time does not lower the throughput.
-        boolean excludesDeclaredTraffic = selectedDeclared.isEmpty() && !declared.isEmpty();
-        if (excludesDeclaredTraffic && !run.extension().isEmpty()) {
-            selectedPeriods = Period.intersect(selectedPeriods, activeTime(run, requests, selectedDeclared));
+        if (selectedDeclared.isEmpty() && !run.extension().isEmpty()) {
+            var workload = groups.get(Dimension.WORKLOAD);
+            var sent = workload == null
+                    ? requests
+                    : requests.stream()
+                            .filter(Dimension.WORKLOAD.select(workload, List.of()))
+                            .toList();
+            selectedPeriods = Period.intersect(selectedPeriods, activeTime(run, sent, selectedDeclared));
         }
         return new Scope(run, selectedPeriods, requests.stream().filter(filter).toList(), selectedDeclared);
     }
@@ -314,17 +320,26 @@ final class Scope {
                 : timeAtLeast(1, draining);
     }
 
-    /** Returns a statistic of the requests, which has no value without a request. */
+    /** Returns a statistic of the errors. It has no value without a request. */
     private Reading ofRequests(ToDoubleFunction<RequestStats> statistic, Function<RequestStats, String> detail) {
         if (stats().count() == 0) {
-            return Reading.none("no request matched; check that the clients run during the selected time");
+            return Reading.none("no request matched; check that the clients run during the selected time"
+                    + (isEmpty() ? ", and select a fault that never ends with during, not with after" : ""));
         }
-        return Reading.of(statistic.applyAsDouble(stats()), detail.apply(stats()));
+        return unlessUnchecked(Reading.of(statistic.applyAsDouble(stats()), detail.apply(stats())));
+    }
+
+    /** Returns a reading, or no value if it would claim that no request failed although that was not checked. */
+    private Reading unlessUnchecked(Reading reading) {
+        return describeUnchecked()
+                .filter(any -> stats().failed() == 0)
+                .map(Reading::none)
+                .orElse(reading);
     }
 
     RequestStats stats() {
         if (stats == null) {
-            stats = RequestStats.of(declared.combineWith(requests), any -> true);
+            stats = declared.statsWith(requests, any -> true);
         }
         return stats;
     }
@@ -342,10 +357,17 @@ final class Scope {
                 && (hasEnoughRequests || MeasuredRequest.count(requests, exceedsBound) > MAX_OUTLIERS);
     }
 
-    Reading latency(Function<RequestStats, Duration> statistic) {
-        return ofRequests(
-                stats -> statistic.apply(stats).toNanos() / 1e6,
-                stats -> declared.series().isEmpty() ? "over " + formatRequestCount(stats) : "");
+    Reading latency(Function<RequestStats, Optional<Duration>> statistic) {
+        var detail = "over " + Amounts.count(MeasuredRequest.count(requests, any -> true), "request");
+        return statistic
+                .apply(stats())
+                .map(latency -> Reading.of(latency.toNanos() / 1e6, detail))
+                .orElse(Reading.none("no request of a workload matched; check that one runs during the selected time"));
+    }
+
+    /** Returns a sentence on the time in which declared requests may have had more errors than were counted. */
+    Optional<String> describeUnchecked() {
+        return declared.describeUnchecked();
     }
 
     Reading failedCount() {
@@ -368,10 +390,11 @@ final class Scope {
     }
 
     Reading throughput() {
-        long successCount = stats().succeeded();
+        // Unchecked requests count, so that the value is an upper bound.
+        long successCount = stats().count() - stats().failed();
         return seconds(periods) > 0
-                ? Reading.of(
-                        successCount / seconds(periods), "from " + Amounts.count(successCount, "successful request"))
+                ? unlessUnchecked(Reading.of(
+                        successCount / seconds(periods), "from " + Amounts.count(successCount, "successful request")))
                 : Reading.none("the clients did not run in the selected time");
     }
 
@@ -381,6 +404,18 @@ final class Scope {
                 .map(outage -> new Period(outage.from(), outage.until()))
                 .toList()));
         return ofRequests(any -> seconds, any -> "in " + Amounts.count(outages.size(), "outage"));
+    }
+
+    /** Returns a function of the number of reads that can have missed data, and of the number of all reads. */
+    Reading ofIncompleteReads(DoubleBinaryOperator statistic) {
+        var all = declared.combineWith(requests);
+        long reads = MeasuredRequest.count(all, request -> request.type().isRead());
+        long incomplete = MeasuredRequest.count(all, MeasuredRequest::canMissData);
+        return reads == 0
+                ? Reading.none("no read matched; check that the clients read during the selected time")
+                : Reading.of(
+                        statistic.applyAsDouble((double) incomplete, (double) reads),
+                        "with " + Amounts.count(incomplete) + " of " + Amounts.count(reads, "read") + " incomplete");
     }
 
     /** The successful reads of single keys, and the stale ones among them. */

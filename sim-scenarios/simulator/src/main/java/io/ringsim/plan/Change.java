@@ -93,7 +93,7 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
     }
 
     /** Returns a change whose actions run one after another, once the operations in progress have ended. */
-    public static Change sequence(String name, Scenario base, List<? extends OperatorAction> actions) {
+    public static Change sequence(String name, Scenario base, List<? extends Step.Action> actions) {
         Scenario present = presentStateOf(base);
         return new Change(
                 name,
@@ -102,7 +102,7 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
                 present.timeline().size());
     }
 
-    private static Scenario followedBy(Scenario scenario, List<? extends OperatorAction> actions) {
+    private static Scenario followedBy(Scenario scenario, List<? extends Step.Action> actions) {
         var steps = new ArrayList<>(scenario.timeline());
         for (var action : actions) {
             boolean isFirst = steps.isEmpty() || steps.get(steps.size() - 1).action() instanceof Fault;
@@ -115,6 +115,16 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
     /** Returns the scenario with only the steps that describe its present state: dead nodes and operations in progress. */
     public static Scenario presentStateOf(Scenario base) {
         var steps = new ArrayList<Step>();
+        var datacenters = base.ring().datacenters();
+        for (var datacenter : datacenters) {
+            // The clients of a running cluster have already left a datacenter that is down.
+            var nodes = datacenter.nodes().stream().map(RingSpec.Node::node).toList();
+            if (datacenters.size() > 1
+                    && !nodes.isEmpty()
+                    && base.initiallyDownNodes().containsAll(nodes)) {
+                moveOfClients(base, datacenter.name()).ifPresent(move -> steps.add(new Step(BEGINNING, move)));
+            }
+        }
         base.initiallyDownNodes().forEach(node -> steps.add(crash(node)));
         for (Step step : base.timeline()) {
             boolean isInProgress = step.start().equals(BEGINNING) && step.action() instanceof OperatorAction;
@@ -124,6 +134,13 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
             }
         }
         return withOnlySteps(base, steps);
+    }
+
+    /** Returns the step that moves the declared traffic out of a datacenter, or empty if there is no such traffic. */
+    public static Optional<Step.Action> moveOfClients(Scenario base, String datacenter) {
+        return KeyspaceSpec.trafficOf(base.keyspaces()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ClientStep.Move(Optional.empty(), Optional.of(datacenter), Optional.empty()));
     }
 
     private static Scenario withOnlySteps(Scenario base, List<Step> steps) {

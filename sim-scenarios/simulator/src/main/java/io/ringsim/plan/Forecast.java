@@ -3,6 +3,7 @@ package io.ringsim.plan;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.EmptySources;
 import io.ringsim.history.Risks;
+import io.ringsim.history.RunText;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.operation.Bootstrap;
@@ -10,6 +11,7 @@ import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
  * @param likely the simulation with the inputs as given
  * @param variations the simulations with the lowest and then the highest cost of streaming; empty unless requested
  * @param samples the spread of the results, if requested and the tokens are random or fitted
+ * @param failures why the change fails, whatever the unknown inputs are
+ * @param doubts why the change fails for some values of the unknown inputs
  * @param unknowns the outcomes that were not simulated, and could differ from the verdict
  * @param remedy the forecast of a change that avoids the failure of this one, if RingSim knows such a change
  */
@@ -41,6 +45,8 @@ public record Forecast(
         Rehearsal likely,
         List<Rehearsal> variations,
         Optional<Samples> samples,
+        List<Rehearsal.Failure> failures,
+        List<Doubt> doubts,
         List<Warning> warnings,
         List<String> notes,
         List<String> unknowns,
@@ -57,6 +63,9 @@ public record Forecast(
 
     private static final int MIN_COUNTED_TOKENS = 1_000;
 
+    /** The factor for disks that must not fill. It is the same for all, so that the same disk is the fullest. */
+    private static final double DISK_ENLARGEMENT = 1e5;
+
     /** How much a forecast simulates. Each scope includes the scopes that are declared before it. */
     public enum Scope {
         /** One simulation, which ends with the change. */
@@ -66,6 +75,13 @@ public record Forecast(
         /** Further simulations have other costs of streaming, and other tokens. */
         VARIATIONS
     }
+
+    /**
+     * A reason for the verdict {@link PlanVerdict#DEPENDS}.
+     *
+     * @param inputs the inputs that would decide, each with its option and the command that prints it
+     */
+    public record Doubt(String reason, List<String> inputs) {}
 
     /** The most likely duration, and the range that the uncertain cost of streaming allows. */
     public record Durations(Duration low, Duration likely, Duration high) {
@@ -129,25 +145,72 @@ public record Forecast(
         requireOperations(requestedChange.scenario(), ring);
         var notes = new LinkedHashSet<String>();
         Change change = requestedChange.simplify(notes::add);
-        var likely = Rehearsal.simulateReported(change, scope, runner, "the change");
-        var forecast = fromLikelyRun(change, likely, notes, ring, scope, runner);
-        return withSourceDatacenter(likely)
-                .map(remedy -> forecast.withRemedy(forecastRemedy(remedy, ring, scope, runner)))
-                .orElse(forecast);
+        var likely = simulateWithinBounds(change, ring, scope, runner);
+        var remedy = withSourceDatacenter(likely).map(other -> forecastRemedy(other, ring, scope, runner));
+        return fromLikelyRun(change, likely, notes, remedy, ring, scope, runner);
+    }
+
+    /**
+     * Simulates the change, and bounds its disk space. If a guess has filled a disk and stopped the change, the later
+     * steps and the runbook need a second simulation, whose disks never fill.
+     */
+    private static Rehearsal simulateWithinBounds(
+            Change change, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
+        var model = change.scenario().model();
+        var disk = model.disk();
+        var first = Rehearsal.simulateReported(change, scope, runner, "the change");
+        var bounded = first.boundedOn(disk, ring);
+        if (!first.isStoppedByFullDisk() || !isOpen(bounded)) {
+            return bounded;
+        }
+        // The cast leaves an unknown capacity unknown.
+        var capacities = new TreeMap<>(disk.capacities());
+        capacities.replaceAll((node, bytes) -> (long) (bytes * DISK_ENLARGEMENT));
+        var endless = model.withDisk(
+                new Model.Disk(disk.read(), disk.write(), (long) (disk.capacity() * DISK_ENLARGEMENT), capacities));
+        var whole = Rehearsal.simulateUnreported(
+                        change.withScenario(change.scenario().withModel(endless)), scope, runner, "the later steps")
+                .boundedOn(disk, ring);
+        return whole.works() && isOpen(whole) ? whole : bounded;
+    }
+
+    private static boolean isOpen(Rehearsal run) {
+        var shortages = run.decidingShortages();
+        return !shortages.isEmpty() && shortages.stream().noneMatch(DiskBounds.Shortage::isCertain);
+    }
+
+    /** Returns one doubt for the disk that lacks the most space in the worst case, or none if all disks suffice. */
+    private static List<Doubt> diskDoubts(Rehearsal run, LoadedRing ring) {
+        var shortages = run.decidingShortages();
+        if (shortages.isEmpty()) {
+            return List.of();
+        }
+        var worst = Collections.max(
+                shortages,
+                Comparator.comparingDouble(shortage -> shortage.need().high() / shortage.capacity()));
+        var others = shortages.stream()
+                .map(DiskBounds.Shortage::node)
+                .filter(node -> !node.equals(worst.node()))
+                .distinct()
+                .toList();
+        return List.of(new Doubt(
+                worst.describe() + (others.isEmpty() ? "" : " (likewise " + RunText.listNames(others) + ")"),
+                new DiskBounds(run, run.change().scenario(), ring).missingInputs()));
     }
 
     private static Forecast forecastRemedy(Change remedy, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
         var notes = new LinkedHashSet<String>();
         Change change = remedy.simplify(notes::add);
         var likely = Rehearsal.simulateUnreported(change, scope, runner, "the remedy");
-        return fromLikelyRun(change, likely, notes, ring, scope, runner);
+        return fromLikelyRun(change, likely, notes, /* remedy= */ Optional.empty(), ring, scope, runner);
     }
 
-    /** Runs the further simulations that the scope asks for, and returns a forecast without a remedy. */
+    /** Runs the further simulations that the scope asks for, and returns the forecast. */
     private static Forecast fromLikelyRun(
             Change change,
             Rehearsal likely,
             Set<String> simplifications,
+            Optional<Forecast> remedy,
             LoadedRing ring,
             Scope scope,
             Rehearsal.Runner runner) {
@@ -159,18 +222,27 @@ public record Forecast(
         notes.addAll(assumptions(change, likely, scope));
         notes.addAll(advice(likely));
 
-        var warnings =
-                sortByRank(Warning.mergeAndRank(ForecastWarnings.of(likely, variations, samples, ring)).stream());
-        return new Forecast(likely, variations, samples, warnings, List.copyOf(notes), unknowns, Optional.empty());
+        var warnings = new ArrayList<>(Warning.mergeAndRank(ForecastWarnings.of(likely, variations, samples, ring)));
+        remedy.ifPresent(other -> warnings.addAll(other.warnings()));
+        return new Forecast(
+                likely,
+                variations,
+                samples,
+                likely.failures(),
+                diskDoubts(likely, ring),
+                sortByRank(warnings),
+                List.copyOf(notes),
+                unknowns,
+                remedy);
     }
 
-    private Forecast withRemedy(Forecast remedyForecast) {
-        var allWarnings = sortByRank(Stream.concat(warnings.stream(), remedyForecast.warnings().stream()));
-        return new Forecast(likely, variations, samples, allWarnings, notes, unknowns, Optional.of(remedyForecast));
+    Forecast withFindings(List<Rehearsal.Failure> allFailures, List<Doubt> allDoubts, List<Warning> allWarnings) {
+        var ranked = sortByRank(allWarnings);
+        return new Forecast(likely, variations, samples, allFailures, allDoubts, ranked, notes, unknowns, remedy);
     }
 
-    private static List<Warning> sortByRank(Stream<Warning> warnings) {
-        return warnings.distinct().sorted(Warning.BY_RANK).toList();
+    private static List<Warning> sortByRank(List<Warning> warnings) {
+        return warnings.stream().distinct().sorted(Warning.BY_RANK).toList();
     }
 
     /** Simulates the lowest and the highest cost of streaming, unless the change fails regardless of timing. */
@@ -310,14 +382,31 @@ public record Forecast(
         return likely.lastStep().after();
     }
 
-    public List<Rehearsal.Failure> failures() {
-        return likely.failures();
+    public PlanVerdict verdict() {
+        if (!failures.isEmpty()) {
+            return failures.get(0).verdict();
+        }
+        return doubts.isEmpty() ? PlanVerdict.ofRisks(warnings) : PlanVerdict.DEPENDS;
     }
 
-    public PlanVerdict verdict() {
-        return failures().isEmpty()
-                ? PlanVerdict.ofRisks(warnings)
-                : failures().get(0).verdict();
+    /** Returns the verdict on one of the {@link #plans}. */
+    public PlanVerdict verdictOf(Plan step) {
+        boolean mayLackSpace = likely.shortages().stream()
+                .anyMatch(shortage ->
+                        shortage.step().facts().index() == step.facts().index());
+        return mayLackSpace && step.verdict().works() ? PlanVerdict.DEPENDS : step.verdict();
+    }
+
+    /** Returns the doubts that decide the verdict. A change that fails anyway has none. */
+    public List<Doubt> openDoubts() {
+        return failures.isEmpty() ? doubts : List.of();
+    }
+
+    /** Returns the first failure or else the first doubt, with its subject; empty if the change works. */
+    public Optional<String> reason() {
+        return Stream.concat(
+                        failures.stream().map(Object::toString), doubts.stream().map(Doubt::reason))
+                .findFirst();
     }
 
     public Plan slowestPlan() {

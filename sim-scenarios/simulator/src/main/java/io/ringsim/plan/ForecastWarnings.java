@@ -32,6 +32,7 @@ final class ForecastWarnings {
         likely.result().warnings().stream()
                 .filter(warning ->
                         warning.kind().origin() != WarningKind.Origin.CHANGE && warning.kind() != IDLE_PLUGIN)
+                .filter(warning -> warning.kind() != WarningKind.ASSUMED_CLIENTS) // listed with the assumptions
                 .forEach(warnings::add);
         if (!likely.works()) {
             return warnings;
@@ -39,7 +40,7 @@ final class ForecastWarnings {
 
         warnings.addAll(repairWarnings(likely));
         if (likely.change().kind() != Change.Kind.SEQUENCE) {
-            warnings.addAll(cleanupWarnings(likely.cleanup()));
+            warnings.addAll(cleanupWarnings(likely));
         }
         return warnings;
     }
@@ -78,14 +79,14 @@ final class ForecastWarnings {
         return warnings;
     }
 
-    private static List<Warning> cleanupWarnings(List<Plan> cleanups) {
+    private static List<Warning> cleanupWarnings(Rehearsal run) {
         var warnings = new ArrayList<Warning>();
-        for (var plan : cleanups) {
-            plan.describeShortage()
-                    .ifPresent(reason ->
-                            warnings.add(Warning.of(NO_SPACE, "cleanup: " + reason, /* remedy= */ "", plan.node())));
+        for (var shortage : run.shortages()) {
+            if (run.isCleanup(shortage.step())) {
+                warnings.add(Warning.of(NO_SPACE, shortage.describe(), /* remedy= */ "", shortage.node()));
+            }
         }
-        for (var plan : cleanups) {
+        for (var plan : run.cleanup()) {
             if (!plan.verdict().works()) {
                 var message = plan.label() + ": " + plan.reason();
                 warnings.add(Warning.of(OPERATION, message, /* remedy= */ "", plan.node())

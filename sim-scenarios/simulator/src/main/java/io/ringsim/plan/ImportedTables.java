@@ -143,7 +143,9 @@ public final class ImportedTables {
                         ImportedTables::sumOfSnapshots);
             }
         }
-        return tableWithLoads(name, loads).withShape(combinedShape(group)).withFilesOfNodes(files);
+        return tableWithLoads(name, loads)
+                .withShape(combinedShape(group, loads.values().stream().reduce(0L, Math::max)))
+                .withFilesOfNodes(files);
     }
 
     /**
@@ -152,7 +154,7 @@ public final class ImportedTables {
      * <p>Separate tables are never compacted with each other, and neither are the windows of TWCS. Unless its strategy is
      * sharded, the combined table therefore uses TWCS, with windows of the size of the largest table.
      */
-    private static TableShape combinedShape(List<KeyspaceSpec.Table> group) {
+    private static TableShape combinedShape(List<KeyspaceSpec.Table> group, long highestLoad) {
         double bytes = 0;
         double largestBytes = 0;
         double uncompressedBytes = 0;
@@ -169,7 +171,9 @@ public final class ImportedTables {
         var compaction = group.get(0).shape().compaction();
         var shape = compaction.isSharded()
                 ? TableShape.DEFAULTS.withCompaction(compaction)
-                : TableShape.DEFAULTS.withCompaction(Compaction.TIME_WINDOW).withSstables(windowCount);
+                : TableShape.DEFAULTS
+                        .withCompaction(Compaction.TIME_WINDOW)
+                        .withMaxSSTableBytes(highestLoad / windowCount);
         if (group.stream().anyMatch(table -> table.shape().isRewriteCostKnown())) {
             shape = shape.withCompressionRatio(bytes / uncompressedBytes).withRewriteCost(rewriteCost / bytes);
         }

@@ -83,7 +83,7 @@ public final class Imports {
         Model model = loadedRing
                 .config()
                 .map(config -> model(config, loadedRing.profile(), keyspaceNames))
-                .orElseGet(() -> defaults(loadedRing.profile()));
+                .orElseGet(() -> Model.defaults(loadedRing.profile()));
 
         List<ClusterTable> tables = loadedRing.tables();
         var capacities = new TreeMap<NodeId, Long>();
@@ -99,12 +99,6 @@ public final class Imports {
                 .min()
                 .orElse(Model.Disk.UNKNOWN);
         return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), smallestCapacity, capacities));
-    }
-
-    /** Returns the profile's default model, except that the disk capacity is unknown. */
-    private static Model defaults(Profile profile) {
-        Model model = Model.defaults(profile);
-        return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
     }
 
     /** Returns a warning for each imported setting that the model replaces with a default. */
@@ -224,7 +218,7 @@ public final class Imports {
     }
 
     private static Model model(NodeConfig config, Profile profile, List<String> keyspaceNames) {
-        var model = defaults(profile);
+        var model = Model.defaults(profile);
         var topology = config.topology();
         var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaceNames::contains);
         boolean setsAllocator = config.hasRandomTokens()
@@ -244,7 +238,8 @@ public final class Imports {
                         : model.plugins(),
                 model.overrides(),
                 model.scheduling(),
-                model.shortcuts());
+                model.shortcuts(),
+                model.statedKeys());
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */

@@ -10,18 +10,23 @@ import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
+import io.ringsim.verdict.WarningKind;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One simulated operation, as a plan reports it.
@@ -30,6 +35,7 @@ import java.util.Optional;
  * @param run the result of the last attempt, with the start time of the first attempt and the sessions of all attempts
  * @param ranges the ranges whose sessions have completed
  * @param peers the totals of all sessions by sender and receiver, including the bytes that failed sessions have sent
+ * @param growth the bytes by which each node's data has changed since the previous operation ended, unless that is 0
  * @param lowDelay the difference in duration at {@link RewriteCost#LOW}; zero or negative
  * @param highDelay the difference in duration at {@link RewriteCost#HIGH}; zero or positive
  */
@@ -39,6 +45,7 @@ public record Plan(
         List<RangePlan> ranges,
         List<PeerPlan> peers,
         int attempts,
+        Map<NodeId, Long> growth,
         Duration lowDelay,
         Duration highDelay) {
     public Plan {
@@ -162,22 +169,30 @@ public record Plan(
         return peers.stream().mapToInt(PeerPlan::files).sum();
     }
 
+    /** Returns a copy whose fullest disks have the given capacities, instead of those of the simulation. */
+    Plan withCapacities(Model.Disk disks) {
+        UnaryOperator<OperationFacts.Disk> resize = disk -> new OperationFacts.Disk(
+                disk.node(), disk.bytes(), disk.capacity().map(any -> disks.capacityOf(disk.node())));
+        var resized = facts.withFullestDisk(facts.fullestDisk().map(resize))
+                .withFullestAtEnd(facts.fullestAtEnd().map(resize));
+        return new Plan(resized, run, ranges, peers, attempts, growth, lowDelay, highDelay);
+    }
+
     Duration delayAt(RewriteCost cost) {
         return cost == RewriteCost.LOW ? lowDelay : highDelay;
     }
 
-    /**
-     * Describes the disk space that would be missing if the real SSTable sizes were less favorable than the simulated
-     * ones. Returns empty if the space suffices, or if the step does not work anyway.
-     */
-    Optional<String> describeShortage() {
-        if (!verdict().works()) {
-            return Optional.empty();
-        }
-        // A cleanup writes only to the disk of its own node.
-        return facts.fullestDisk()
-                .filter(disk -> !operation().hasRequestType(Cleanup.class)
-                        || disk.node().equals(node()))
-                .flatMap(OperationFacts.Disk::describeShortage);
+    /** Returns the receivers whose full disks have failed a stream. */
+    List<NodeId> nodesOutOfSpace() {
+        return facts.risks().stream()
+                .filter(risk -> risk.kind() == WarningKind.NO_SPACE)
+                .flatMap(risk -> risk.nodes().stream())
+                .toList();
+    }
+
+    boolean hasRunOutOfSpace() {
+        return !nodesOutOfSpace().isEmpty()
+                || (operation().outcome().orElse(null) instanceof Operation.Failed failed
+                        && failed.why().cause() == Operation.Cause.DISK_FULL);
     }
 }

@@ -22,6 +22,7 @@ import io.ringsim.verdict.CheckResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,12 @@ final class PlanRecorder implements RunListener, NetworkObserver {
 
     private final List<OperationFacts> endedOperations = new ArrayList<>();
     private final Map<Flow, List<StreamMessage.File>> filesByFlow = new HashMap<>();
+    private final Map<NodeId, Long> initialBytes = new TreeMap<>();
+    private final Map<NodeId, Long> latestBytes = new HashMap<>();
+
+    /** The {@link Plan#growth} of each attempt, by its index. */
+    private final Map<Integer, Map<NodeId, Long>> growthByIndex = new HashMap<>();
+
     private Change change;
     private Optional<RingInspector> ring = Optional.empty();
     private final boolean cleansUp;
@@ -81,6 +88,9 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     public void onRing(RingInspector inspector) {
         ring = Optional.of(inspector);
         inspector.network().observe(this);
+        var design = inspector.design();
+        design.members().forEach(member -> initialBytes.put(member.node(), design.initialBytes(member.node())));
+        latestBytes.putAll(initialBytes);
     }
 
     @Override
@@ -95,11 +105,28 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     @Override
     public void onOperation(OperationFacts facts) {
         endedOperations.add(withForecastDiskPeak(facts));
+        growthByIndex.put(facts.index(), measureGrowth());
         mayNeedCleanup = cleansUp;
         if (facts.step().isPresent()) {
             hasChangeEnded |=
                     change.isEndedBy(facts.step().get(), PlanVerdict.of(facts).works());
         }
+    }
+
+    private Map<NodeId, Long> measureGrowth() {
+        var growth = new TreeMap<NodeId, Long>();
+        for (var node : ring.orElseThrow().nodes()) {
+            long bytes = node.sizedDisk().usage().data();
+            growth.put(node.id(), bytes - latestBytes.getOrDefault(node.id(), 0L));
+            latestBytes.put(node.id(), bytes);
+        }
+        growth.values().removeIf(bytes -> bytes == 0);
+        return growth;
+    }
+
+    /** Returns the data of each initial member in bytes. */
+    Map<NodeId, Long> initialBytes() {
+        return initialBytes;
     }
 
     /**
@@ -205,12 +232,18 @@ final class PlanRecorder implements RunListener, NetworkObserver {
             var run = result.operations()
                     .get(last.index())
                     .withEarlierAttempts(attempts.get(0).operation().startedAt(), sessions);
-            plans.add(plan(last, run, attempts.size()));
+            var growth = new TreeMap<NodeId, Long>();
+            for (var attempt : attempts) {
+                growthByIndex
+                        .getOrDefault(attempt.index(), Collections.emptyMap())
+                        .forEach((node, bytes) -> growth.merge(node, bytes, Long::sum));
+            }
+            plans.add(plan(last, run, attempts.size(), growth));
         }
         return plans;
     }
 
-    private Plan plan(OperationFacts facts, RunResult.OperationRun run, int attempts) {
+    private Plan plan(OperationFacts facts, RunResult.OperationRun run, int attempts, Map<NodeId, Long> growth) {
         var ranges = new ArrayList<Plan.RangePlan>();
         var peers = new ArrayList<Plan.PeerPlan>();
         var flows = new ArrayList<RewriteCost.Flow>();
@@ -224,13 +257,14 @@ final class PlanRecorder implements RunListener, NetworkObserver {
                 .thenComparing(Plan.RangePlan::from));
 
         // The delays are derived from the rest of the plan.
-        var plan = new Plan(facts, run, ranges, peers, attempts, Duration.ZERO, Duration.ZERO);
+        var plan = new Plan(facts, run, ranges, peers, attempts, growth, Duration.ZERO, Duration.ZERO);
         return new Plan(
                 facts,
                 run,
                 ranges,
                 peers,
                 attempts,
+                growth,
                 RewriteCost.LOW.delayOf(plan, flows, ring.orElseThrow()),
                 RewriteCost.HIGH.delayOf(plan, flows, ring.orElseThrow()));
     }

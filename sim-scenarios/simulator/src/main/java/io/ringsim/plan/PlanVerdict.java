@@ -9,6 +9,8 @@ import java.util.List;
 public enum PlanVerdict {
     WILL_WORK("will work"),
     WITH_RISKS("will work, with risks"),
+    /** The change works for some values of an unknown input, and fails for others. */
+    DEPENDS("depends"),
     /** The operation starts, but does not complete. */
     WILL_FAIL("will fail"),
     /** The operation is rejected before it changes the ring. */
@@ -44,6 +46,11 @@ public enum PlanVerdict {
 
     public boolean works() {
         return this == WILL_WORK || this == WITH_RISKS;
+    }
+
+    /** Returns whether the change works, at least for some values of the unknown inputs. */
+    public boolean mayWork() {
+        return works() || this == DEPENDS;
     }
 
     @Override

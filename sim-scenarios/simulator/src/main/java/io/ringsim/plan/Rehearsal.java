@@ -11,6 +11,7 @@ import io.ringsim.metric.Phase;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
@@ -21,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -32,11 +35,19 @@ import java.util.stream.Stream;
  * @param change the change without the steps that were cancelled after its end, and with its cleanups
  * @param steps the operations that the command asks about; not empty
  * @param cleanup the cleanups that follow the change
+ * @param initialBytes the data of each initial member
+ * @param shortages the disks that are too small in the worst case of the unknown inputs; empty for a variation
  */
-public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<Plan> cleanup) {
-    /** The kinds of violations that a plan already reports in its steps or as a risk. */
+public record Rehearsal(
+        Change change,
+        RunResult result,
+        List<Plan> steps,
+        List<Plan> cleanup,
+        Map<NodeId, Long> initialBytes,
+        List<DiskBounds.Shortage> shortages) {
+    /** The kinds of violations that a plan already reports in its steps, as a doubt or as a risk. */
     private static final List<ViolationKind> REPORTED_ELSEWHERE =
-            List.of(ViolationKind.OPERATION_OUTCOME, ViolationKind.RANGE_MISSING);
+            List.of(ViolationKind.OPERATION_OUTCOME, ViolationKind.RANGE_MISSING, ViolationKind.DISK_MAY_FILL);
 
     /** The change fails if a larger share of the client requests still fails after it has ended. */
     private static final double FINAL_ERROR_RATE_MAX = 0.01;
@@ -103,13 +114,14 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
         if (result.wasEndedBy(EarlyEnd.Kind.INTERRUPTED)) {
             throw new CancellationException("the plan was interrupted");
         }
-        return fromPlans(recorder.executedChange(), result, recorder.buildPlans(result));
+        return fromPlans(recorder, result);
     }
 
-    private static Rehearsal fromPlans(Change change, RunResult result, List<Plan> plans) {
+    private static Rehearsal fromPlans(PlanRecorder recorder, RunResult result) {
+        Change change = recorder.executedChange();
         var steps = new ArrayList<Plan>();
         var cleanup = new ArrayList<Plan>();
-        for (var plan : plans) {
+        for (var plan : recorder.buildPlans(result)) {
             if (plan.facts().step().filter(change::isCleanup).isPresent()) {
                 cleanup.add(plan);
             } else {
@@ -124,7 +136,52 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
         var subjectPlans = steps.stream()
                 .filter(plan -> plan.facts().step().filter(change::isSubject).isPresent())
                 .toList();
-        return new Rehearsal(change, result, subjectPlans.isEmpty() ? steps : subjectPlans, cleanup);
+        var shownSteps = subjectPlans.isEmpty() ? steps : subjectPlans;
+        return new Rehearsal(change, result, shownSteps, cleanup, recorder.initialBytes(), List.of());
+    }
+
+    /** Returns a copy with the shortages that {@link DiskBounds} finds on the given disks. */
+    Rehearsal boundedOn(Model.Disk disk, LoadedRing ring) {
+        var capacities = new TreeMap<>(disk.capacities());
+        capacities.keySet().retainAll(change.scenario().nodes());
+        var model = change.scenario()
+                .model()
+                .withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities));
+        var scenario = change.scenario().withModel(model);
+        var bounds = new DiskBounds(this, scenario, ring);
+        return new Rehearsal(
+                change.withScenario(scenario),
+                result,
+                steps.stream().map(step -> step.withCapacities(disk)).toList(),
+                cleanup.stream().map(step -> step.withCapacities(disk)).toList(),
+                initialBytes,
+                bounds.findShortages());
+    }
+
+    /** Returns whether a full disk has stopped the run before the last step of the change was complete. */
+    boolean isStoppedByFullDisk() {
+        return steps.stream().anyMatch(Plan::hasRunOutOfSpace)
+                || result.failure().map(Violation::kind).equals(Optional.of(ViolationKind.DISK_FILLED));
+    }
+
+    /** Returns the shortages that decide the verdict. After a single operation, a cleanup is only advice. */
+    List<DiskBounds.Shortage> decidingShortages() {
+        return shortages.stream()
+                .filter(shortage -> change.kind() == Change.Kind.SEQUENCE || !isCleanup(shortage.step()))
+                .toList();
+    }
+
+    boolean isCleanup(Plan plan) {
+        return plan.facts().step().filter(change::isCleanup).isPresent();
+    }
+
+    /** Returns whether a step lacks space on a node for some values of the unknown inputs, and not for others. */
+    private boolean mayFit(Plan step, NodeId node) {
+        return shortages.stream()
+                .anyMatch(shortage ->
+                        shortage.step().facts().index() == step.facts().index()
+                                && shortage.node().equals(node)
+                                && !shortage.isCertain());
     }
 
     /**
@@ -135,6 +192,7 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
         List<Failure> failures = stepFailures();
         repairShortage()
                 .filter(space -> !space.fitsAfterCompaction())
+                .filter(space -> steps.stream().noneMatch(step -> mayFit(step, space.node())))
                 .map(space -> new Failure(PlanVerdict.WILL_FAIL, "the repair afterwards", space.describe()))
                 .ifPresent(failures::add);
         if (failures.isEmpty()) {
@@ -150,7 +208,7 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
     }
 
     /**
-     * Returns the steps that fail, may run out of disk space, or lose data. A cleanup loses data if an earlier step has
+     * Returns the steps that fail or lose data. A cleanup loses data if an earlier step has
      * moved ranges away from its node without streaming them to the new replicas.
      */
     private List<Failure> stepFailures() {
@@ -169,13 +227,9 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
             if (movesRangesWithoutData) {
                 nodesWithOldCopies.addAll(step.before().losersIn(step.after()));
             }
-            if (!step.verdict().works()) {
+            boolean isOpen = isCleanup(step) && step.hasRunOutOfSpace() && mayFit(step, step.node());
+            if (!step.verdict().works() && !isOpen) {
                 failures.add(new Failure(step.verdict(), step.label(), step.reason()));
-            } else if (step.describeShortage().isPresent()) {
-                failures.add(new Failure(
-                        PlanVerdict.WILL_FAIL,
-                        step.label(),
-                        step.describeShortage().get()));
             } else if (step.operation().hasRequestType(Cleanup.class) && nodesWithOldCopies.contains(step.node())) {
                 var reason = "it deletes old copies, while " + Forecast.formatNames(nodesWithoutData)
                         + " never got the data; rebuild or repair first";
@@ -192,7 +246,6 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 lastStep().facts().step().filter(change::isSubject).isPresent();
         return Stream.concat(result.failure().stream(), findings().stream())
                 .filter(violation -> !REPORTED_ELSEWHERE.contains(violation.kind()))
-                .filter(violation -> violation.kind() != ViolationKind.DISK_MAY_FILL || cleanup.isEmpty())
                 .filter(violation -> violation.kind() != ViolationKind.STEP_NOT_TRIGGERED || !hasSubjectRun)
                 .findFirst();
     }

@@ -85,7 +85,7 @@ public final class Runbook {
      * list if it has no remedy.
      */
     public static List<Instruction> of(Forecast forecast, LoadedRing ring) {
-        return forecast.verdict().works()
+        return forecast.verdict().mayWork()
                 ? new Runbook(forecast, ring).buildInstructions()
                 : forecast.remedy().map(remedy -> of(remedy, ring)).orElse(List.of());
     }
@@ -140,11 +140,14 @@ public final class Runbook {
                             fullRepair()),
                     UNTIL_COMMAND_RETURNS));
         }
-        if (!forecast.cleanupPlans().isEmpty()) {
-            instructions.add(new Instruction(
-                    forecast.cleanupPlans().stream().map(Plan::node).toList(),
-                    withSnapshotCheck(nodetool + "cleanup"),
-                    UNTIL_COMMAND_RETURNS));
+        // A sequence includes its cleanups. One that has failed here may fit with the real SSTables.
+        var nodesToClean = forecast.likely().cleanup().stream()
+                .filter(plan -> plan.verdict().works() || forecast.change().kind() == Change.Kind.SEQUENCE)
+                .map(Plan::node)
+                .toList();
+        if (!nodesToClean.isEmpty()) {
+            instructions.add(
+                    new Instruction(nodesToClean, withSnapshotCheck(nodetool + "cleanup"), UNTIL_COMMAND_RETURNS));
         }
     }
 
@@ -195,6 +198,10 @@ public final class Runbook {
 
     private void addRemovalPreparations(String datacenter) {
         Topology before = forecast.before();
+        addInstruction(
+                liveNode(before),
+                "no client is connected to " + datacenter,
+                List.of("# move the clients of " + quote(datacenter) + ": change their local datacenter"));
         var nodesToRepair = before.nodesIn(datacenter).stream()
                 .filter(node -> before.isUp(node) && !isRepairedAfter(BEFORE_FIRST_OPERATION, node))
                 .toList();

@@ -25,6 +25,9 @@ import java.util.stream.Collectors;
 
 /** Chooses the steps of the changes that consist of several operations. */
 public final class Sequences {
+    /** The name of the change whose leaving nodes {@link #shrink} chooses. */
+    public static final String SHRINK = "shrink";
+
     private static final int SYSTEM_REPLICAS = 3;
 
     /** The number of token positions that a shrink may evaluate, which bounds its search in a large ring. */
@@ -61,17 +64,22 @@ public final class Sequences {
         return steps;
     }
 
-    /** Returns the node of the largest racks whose departure leaves the smallest maximum ownership. */
-    private static NodeId chooseLeavingNode(
-            TokenRing ring, ReplicationStrategy strategy, List<NodeId> nodes, int maxCandidates) {
+    static List<NodeId> nodesOfLargestRacks(TokenRing ring, List<NodeId> nodes) {
         var racks = nodes.stream()
                 .collect(Collectors.groupingBy(ring::location, LinkedHashMap::new, Collectors.toList()))
                 .values();
         int largestRackSize = racks.stream().mapToInt(List::size).max().orElseThrow();
-        var shares = ring.ownership(strategy);
-        var candidates = racks.stream()
+        return racks.stream()
                 .filter(rack -> rack.size() == largestRackSize)
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the node of the largest racks whose departure leaves the smallest maximum ownership. */
+    private static NodeId chooseLeavingNode(
+            TokenRing ring, ReplicationStrategy strategy, List<NodeId> nodes, int maxCandidates) {
+        var shares = ring.ownership(strategy);
+        var candidates = nodesOfLargestRacks(ring, nodes).stream()
                 .sorted(Comparator.comparingDouble(node -> shares.getOrDefault(node, 0.0)))
                 .limit(maxCandidates)
                 .toList();

@@ -40,6 +40,9 @@ final class BackgroundHints {
     /** The number of hints on each coordinator. */
     private final Map<NodeId, Double> pendingCounts = new TreeMap<>();
 
+    /** The nodes that would have received all their hints since {@link BackgroundTraffic#freezeData}. */
+    private final Set<NodeId> caughtUpNodes = new HashSet<>();
+
     private boolean isDelivering;
 
     BackgroundHints(
@@ -55,6 +58,10 @@ final class BackgroundHints {
 
     long pendingOn(NodeId coordinator) {
         return Math.round(pendingCounts.getOrDefault(coordinator, 0.0));
+    }
+
+    Set<NodeId> caughtUpNodes() {
+        return caughtUpNodes;
     }
 
     boolean isEmpty() {
@@ -162,6 +169,9 @@ final class BackgroundHints {
             NodeId receiver = backlog.getKey();
             double sharePerSecond = period.deliveryShares().getOrDefault(receiver, 0.0) / period.seconds();
             boolean hasHintsLeft = sharePerSecond * frozenSeconds <= 1;
+            if (!hasHintsLeft) {
+                caughtUpNodes.add(receiver);
+            }
             backlog.getValue().forEachHolder((holder, count) -> {
                 if (tracker.reaches(period.topology(), holder, receiver) && hasHintsLeft) {
                     deliveryRates.merge(receiver, count * sharePerSecond, Double::sum);

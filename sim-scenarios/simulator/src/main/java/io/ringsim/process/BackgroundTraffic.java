@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,7 @@ public final class BackgroundTraffic {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /** The size of a read request or an acknowledgement, and the overhead of a message or log entry with a row. */
-    public static final int HEADER_BYTES = 100;
+    static final int HEADER_BYTES = 100;
 
     private static final int SECONDS_PER_FLUSH = 10;
 
@@ -92,10 +94,12 @@ public final class BackgroundTraffic {
     private final List<RingDesign.Table> tables;
     private final TopologyTracker tracker;
     private final BackgroundHints hints;
+    private final LoadRatioTracker loadRatio;
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
     private final Map<TableId, Map<NodeId, CompactionBacklog>> backlogs = new HashMap<>();
     private final Map<TableId, TableWrites> writes = new LinkedHashMap<>();
     private final Map<TableId, TrafficRouter> routers = new HashMap<>();
+    private final Map<TableId, ClientDatacenters> clients = new LinkedHashMap<>();
     private final List<Runnable> observers = new ArrayList<>();
 
     private QueueFeedback feedback = QueueFeedback.INITIAL;
@@ -138,6 +142,13 @@ public final class BackgroundTraffic {
                 .toList();
         this.isStopped = tables.isEmpty();
         tables.forEach(table -> writes.put(table.id(), new TableWrites(ring, table)));
+        for (var table : tables) {
+            var traffic = table.traffic();
+            boolean isLocal = traffic.level().isLocal();
+            clients.put(
+                    table.id(), ClientDatacenters.initial(ring.design(), table.id(), traffic.datacenter(), isLocal));
+        }
+        this.loadRatio = new LoadRatioTracker(ring);
         this.tracker = new TopologyTracker(ring);
         this.hints = new BackgroundHints(ring, List.copyOf(writes.values()), tracker, this::hintSettings);
     }
@@ -156,6 +167,11 @@ public final class BackgroundTraffic {
         return requestRate;
     }
 
+    /** Returns the load of the busiest nodes relative to the start, or empty if no node has served a request. */
+    public Optional<LoadRatio> loadRatio() {
+        return loadRatio.result();
+    }
+
     /** Registers a task that runs after each update of the load, and when the traffic stops. */
     public void observe(Runnable observer) {
         observers.add(observer);
@@ -166,15 +182,14 @@ public final class BackgroundTraffic {
         return Optional.ofNullable(routers.get(table));
     }
 
+    /** Moves the clients of the selected tables from the next update on; see {@link ClientDatacenters#moved}. */
+    public void moveClients(Predicate<TableId> isSelected, Optional<String> from, Optional<String> to) {
+        clients.replaceAll((table, old) -> isSelected.test(table) ? old.moved(ring, table, from, to) : old);
+    }
+
     /** Returns the members of a node's own view that it marks DOWN, as an unmodifiable set. */
     public Set<NodeId> markedDownBy(NodeId node) {
         return tracker.markedDownBy(node);
-    }
-
-    /** Returns the mean number of SSTables that a read of a table visits on a node. */
-    public double sstablesPerRead(TableId table, NodeId node) {
-        var backlog = backlogs.getOrDefault(table, Collections.emptyMap()).get(node);
-        return backlog == null ? 1 : backlog.sstablesPerRead();
     }
 
     /** Returns whether the queue of a resource is growing or draining. */
@@ -225,7 +240,8 @@ public final class BackgroundTraffic {
 
     /** Returns a number that grows when the traffic may have changed which replicas lack writes. */
     public long version() {
-        return writes.values().stream().mapToLong(TableWrites::version).sum();
+        return writes.values().stream().mapToLong(TableWrites::version).sum()
+                + hints.caughtUpNodes().size();
     }
 
     /** Returns whether a node has ever been unreachable for background writes, or unable to store them. */
@@ -234,20 +250,30 @@ public final class BackgroundTraffic {
     }
 
     /**
-     * Returns the background writes that a node lacks in some ranges of a keyspace: one element for each affected table.
+     * Returns the background writes that a node lacks in some ranges of a keyspace: one entry for each affected table.
      *
      * @param includesHinted whether to include the writes that pending hints will still deliver
      */
-    public List<SizedData> writesMissedBy(NodeId node, String keyspace, Coverage ranges, boolean includesHinted) {
-        return tables.stream()
-                .filter(table -> table.id().keyspace().equals(keyspace))
-                .map(table -> writesOf(table).writesMissedBy(node, ranges, includesHinted))
-                .filter(data -> !data.isEmpty())
-                .toList();
+    public Map<TableId, SizedData> writesMissedBy(
+            NodeId node, String keyspace, Coverage ranges, boolean includesHinted) {
+        var missed = new LinkedHashMap<TableId, SizedData>();
+        boolean lacksHinted = includesHinted && !hints.caughtUpNodes().contains(node);
+        for (var table : tables) {
+            if (table.id().keyspace().equals(keyspace)) {
+                missed.put(table.id(), writesOf(table).writesMissedBy(node, ranges, lacksHinted));
+            }
+        }
+        missed.values().removeIf(SizedData::isEmpty);
+        return missed;
     }
 
     private TableWrites writesOf(RingDesign.Table table) {
         return requireNonNull(writes.get(table.id()));
+    }
+
+    /** Returns the clients of a table, which must have traffic. */
+    public ClientDatacenters clientsOf(RingDesign.Table table) {
+        return requireNonNull(clients.get(table.id()));
     }
 
     private TrafficShares sharesOf(RingDesign.Table table) {
@@ -274,6 +300,10 @@ public final class BackgroundTraffic {
             ring.network().observe(tracker);
             ring.disks().sized().setFlush(this::flush);
             startedAtNanos = clockNanos() + 1;
+            // The load ratio needs the routing before the steps at time zero. Not all UP marks are known yet.
+            tracker.snapshot(routedTopology)
+                    .ifPresent(first ->
+                            route(first, (from, to) -> first.respondingNodes().contains(to)));
             scheduleUpdate(/* second= */ 0);
         }
     }
@@ -317,7 +347,7 @@ public final class BackgroundTraffic {
         work.forEach(this::compactAndApplyLoad);
 
         routedTopology.ifPresent(tracker::updateSlowNodes);
-        updateFeedback(work);
+        updateFeedback();
         scheduleUpdate(appliedSeconds + secondsToSkip());
         observers.forEach(Runnable::run);
     }
@@ -341,13 +371,13 @@ public final class BackgroundTraffic {
         if (!topology.equals(routedTopology) || !hasCurrentShares(elapsed())) {
             flush();
             writes.values().forEach(TableWrites::onRoutingChanged);
-            topology.ifPresent(this::route);
+            topology.ifPresent(current -> route(current, (from, to) -> tracker.reaches(current, from, to)));
         }
         routedTopology = topology;
     }
 
-    private void updateFeedback(Map<RunningNode, NodeWork> work) {
-        var next = feedback.next(ring, work);
+    private void updateFeedback() {
+        var next = QueueFeedback.of(ring);
         if (!next.shedsOnSameNodesAs(feedback)) {
             writes.values().forEach(TableWrites::onRoutingChanged);
         }
@@ -451,13 +481,17 @@ public final class BackgroundTraffic {
 
     /** Returns the time from the start of the traffic to the middle of the coming second. */
     private Duration elapsed() {
-        return Duration.ofSeconds(appliedSeconds).minusMillis(500);
+        return appliedSeconds == 0
+                ? Duration.ZERO
+                : Duration.ofSeconds(appliedSeconds).minusMillis(500);
     }
 
     private boolean hasCurrentShares(Duration time) {
         for (var table : tables) {
             var cached = shares.get(table.id());
-            if (cached == null || !cached.isCurrent(table.traffic(), time)) {
+            boolean hasSameClients =
+                    routerOf(table.id()).map(TrafficRouter::clients).equals(Optional.of(clientsOf(table)));
+            if (cached == null || !hasSameClients || !cached.isCurrent(table.traffic(), time)) {
                 return false;
             }
         }
@@ -465,14 +499,15 @@ public final class BackgroundTraffic {
     }
 
     /** Distributes the traffic of each table over the nodes. A router is reused while its placement stays the same. */
-    private void route(Topology topology) {
+    private void route(Topology topology, BiPredicate<NodeId, NodeId> reaches) {
         var nodes = ring.nodes().stream().map(RunningNode::id).toList();
         for (var table : tables) {
             var keyspace = topology.schema()
                     .keyspace(table.id().keyspace())
                     .orElseThrow()
                     .keyspace();
-            var placement = new TrafficRouter.Placement(topology.view(), keyspace, topology.slowNodes());
+            var placement =
+                    new TrafficRouter.Placement(topology.view(), keyspace, topology.slowNodes(), clientsOf(table));
             var router = routerOf(table.id())
                     .filter(cached -> cached.placement().equals(placement))
                     .orElseGet(
@@ -480,17 +515,12 @@ public final class BackgroundTraffic {
             routers.put(table.id(), router);
             shares.put(
                     table.id(),
-                    new TrafficShares(
-                            table.traffic(),
-                            elapsed(),
-                            router,
-                            topology.serving(),
-                            nodes,
-                            (from, to) -> tracker.reaches(topology, from, to)));
+                    new TrafficShares(table.traffic(), elapsed(), router, topology.serving(), nodes, reaches));
         }
         commonRate = tables.stream()
                 .mapToDouble(table -> sharesOf(table).commonRate())
                 .sum();
+        loadRatio.record(shares, requestRate, !routedTopology.equals(Optional.of(topology)));
     }
 
     private HintSettings hintSettings(RunningNode node) {
@@ -503,9 +533,8 @@ public final class BackgroundTraffic {
         var backlog = backlogs.computeIfAbsent(table.id(), any -> new HashMap<>())
                 .computeIfAbsent(
                         node.id(), any -> new CompactionBacklog(table.shape().compaction(), settings.engine()));
-        backlog.setStreamedOverlap(node.sizedDisk().backlog(table.id()).overlap());
 
-        work.addReads(table, share, feedback.retryShareOf(node.id()), backlog.sstablesPerRead());
+        work.addReads(table, share, backlog.sstablesPerRead());
         work.addWrites(table, share.writes + hintRate, backlog, periodSeconds);
         work.addSharedRequests(Math.min(sharesOf(table).commonRate(), share.reads + share.writes));
         work.addSentRows(table, share.rowsSent);

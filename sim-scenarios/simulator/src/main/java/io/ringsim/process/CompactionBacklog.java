@@ -21,9 +21,6 @@ final class CompactionBacklog {
     /** The bytes that the simulated disk has compacted by itself, and that have been deducted from the backlog. */
     private double deductedBytes;
 
-    /** The mean number of streamed or flushed SSTables on the disk that cover a given token and wait for compaction. */
-    private double streamedOverlap;
-
     CompactionBacklog(Compaction strategy, EngineSettings engine) {
         this.strategy = strategy;
         this.memtableBytes = engine.memtables().bytes();
@@ -47,18 +44,10 @@ final class CompactionBacklog {
         pendingFlushes += rewrites == 0 ? 0 : bytes / memtableBytes;
     }
 
-    void setStreamedOverlap(double overlap) {
-        streamedOverlap = overlap;
-    }
-
     /** Completes the given fraction of the work. */
     void compact(double fraction) {
         pendingBytes *= 1 - fraction;
         pendingFlushes *= 1 - fraction;
-    }
-
-    double sstablesPerRead() {
-        return sstablesPerRead(pendingFlushes + streamedOverlap, fanOut);
     }
 
     /**
@@ -66,8 +55,8 @@ final class CompactionBacklog {
      * are merged first, also by LCS ({@code LeveledManifest#getSTCSInL0CompactionCandidate}), so the waiting ones form
      * size tiers that are half full on average.
      */
-    static double sstablesPerRead(double waitingSSTables, int fanOut) {
-        return 1 + (fanOut - 1) / 2.0 * StrictMath.log1p(waitingSSTables) / StrictMath.log(fanOut);
+    double sstablesPerRead() {
+        return 1 + (fanOut - 1) / 2.0 * StrictMath.log1p(pendingFlushes) / StrictMath.log(fanOut);
     }
 
     /** Returns how often compaction rewrites a flushed byte. */

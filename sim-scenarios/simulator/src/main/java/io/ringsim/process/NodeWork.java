@@ -1,8 +1,8 @@
 package io.ringsim.process;
 
+import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.hardware.NodeDisks;
-import io.ringsim.hardware.NodeResource;
 import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
 import io.ringsim.resource.Arrivals;
 import io.ringsim.resource.ResourceQueue;
@@ -11,6 +11,7 @@ import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.ServiceCosts;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,10 +41,6 @@ final class NodeWork {
     /** The reads, including speculative retries. */
     private double reads;
 
-    /** The reads that the node would get as speculative retries, if every read were retried. */
-    private double spareReads;
-
-    private double diskReadNanos;
     private double visitedSSTables;
 
     NodeWork(RunningRing ring, RunningNode node) {
@@ -61,19 +58,17 @@ final class NodeWork {
         return node.settings().costs().readNanos(bytes, node.settings().storage());
     }
 
-    /**
-     * Adds the reads of a table.
-     *
-     * @param retryShare the share of its spare reads that the node receives as speculative retries
-     */
-    void addReads(RingDesign.Table table, TrafficShares.Share share, double retryShare, double sstablesPerRead) {
-        double tableReads = share.reads + share.spareReads * retryShare;
+    /** Adds the reads of a table. Speculative retries count only under {@code ALWAYS}: all others depend on latencies. */
+    void addReads(RingDesign.Table table, TrafficShares.Share share, double sstablesPerRead) {
+        var routing = ring.settings().requests().routing();
+        var retryDelay = routing.speculativeRetry().delay(percentile -> Duration.ofSeconds(1));
+        boolean retriesAll = routing.speculation() != ReadRouting.Speculation.NONE
+                && retryDelay.filter(Duration::isZero).isPresent();
+        double tableReads = share.reads + (retriesAll ? share.spareReads : 0);
         long nanosPerSSTable = readNanos(node, table.traffic().rowBytes());
 
         reads += tableReads;
-        spareReads += share.spareReads;
         visitedSSTables += tableReads * sstablesPerRead;
-        diskReadNanos += tableReads * sstablesPerRead * nanosPerSSTable;
         diskArrivals.add(Arrivals.of(tableReads, (long) (nanosPerSSTable * sstablesPerRead)));
     }
 
@@ -118,39 +113,6 @@ final class NodeWork {
         }
     }
 
-    boolean isReadReplica() {
-        return reads + spareReads > 0;
-    }
-
-    /**
-     * Returns the node as an input of {@link SpeculativeLoad}: its read rate, and the load of its CPU or its disk,
-     * whichever is busier. The speculative retries that the node now receives are subtracted from both.
-     *
-     * @param retryShare the share of its spare reads that the node now receives
-     */
-    SpeculativeLoad.Replica asReplica(double retryShare) {
-        var cpu = node.queueDelay(NodeResource.CPU);
-        var disk = node.queueDelay(NodeResource.DISK);
-        var cpuRead = node.cpu().arrivals(/* perSecond= */ 0, ServiceCosts.readCpuFactor(sstablesPerRead()));
-        double cpuNanos = cpuRead.meanNanos() * cpu.slowdown();
-        double diskNanos = reads > 0 ? disk.slowdown() * diskReadNanos / reads : 0;
-        double roundTripNanos = 2.0
-                * ring.settings().network().sameDatacenter().latency().median().toNanos();
-
-        double retries = spareReads * retryShare;
-        double cpuNanosPerCore = cpuNanos / node.settings().costs().cores();
-        double cpuUtilization = cpu.utilization() - retries * cpuNanosPerCore / NANOS_PER_SECOND;
-        double diskUtilization = disk.utilization() - retries * diskNanos / NANOS_PER_SECOND;
-        double bottleneckNanos = cpuUtilization > diskUtilization ? cpuNanosPerCore : diskNanos;
-        return new SpeculativeLoad.Replica(
-                node.id(),
-                reads - retries,
-                roundTripNanos + cpuNanos + diskNanos,
-                bottleneckNanos,
-                Math.max(cpuUtilization, diskUtilization),
-                spareReads * bottleneckNanos / NANOS_PER_SECOND);
-    }
-
     /** Returns the mean SSTables per background read or, without such reads, the highest value of any table. */
     private double sstablesPerRead() {
         if (reads > 0) {
@@ -186,9 +148,10 @@ final class NodeWork {
     void applyDiskLoad(long now, double compactionRate) {
         double perByteRead = diskSecondsPerByteRead();
         double perByteWritten = diskSecondsPerByteWritten();
+        boolean areWritesInstant = node.settings().storage().writeBytesPerSecond() == 0;
         double sequentialSeconds = bytesRead * perByteRead
                 + bytesWritten * perByteWritten
-                + writes * NodeDisks.NANOS_PER_OPERATION / NANOS_PER_SECOND;
+                + (areWritesInstant ? 0 : writes * NodeDisks.NANOS_PER_OPERATION / NANOS_PER_SECOND);
 
         // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
         long sliceNanos = DiskQueue.nanosFor(

@@ -27,7 +27,6 @@ final class RewriteSteps implements RewritePacer {
     private final RunningNode node;
     private final Capacity throttle = new Capacity(now -> 1);
     private PacedSteps.@Nullable Step step;
-    private double totalOverlap;
 
     RewriteSteps(RunningRing ring, RunningNode node) {
         this.ring = ring;
@@ -95,30 +94,6 @@ final class RewriteSteps implements RewritePacer {
 
     private double cpuNanosPerByte() {
         return node.sizedDisk().rewriteCost() * node.settings().costs().rewriteNanos(GIBIBYTE) / GIBIBYTE;
-    }
-
-    /**
-     * Updates the cost of reads. With background traffic, the traffic's next update does that. Without it, every read is
-     * charged for the SSTables of the table with the largest backlog.
-     */
-    @Override
-    public void onBacklogChanged() {
-        double maxOverlap = 0;
-        double total = 0;
-        for (var table : ring.design().tables()) {
-            double tableOverlap = node.sizedDisk().backlog(table.id()).overlap();
-            maxOverlap = Math.max(maxOverlap, tableOverlap);
-            total += tableOverlap;
-        }
-        if (ring.traffic().isActive() && total != totalOverlap) {
-            // The call is deferred, because this method may be running inside a flush of the traffic.
-            ring.simulation().events().schedule(0, ring.traffic()::onLoadChanged);
-        }
-        totalOverlap = total;
-        if (!ring.traffic().isActive()) {
-            int fanOut = ring.settings().engine().compaction().strategy().minThreshold();
-            node.setSSTablesPerRead(CompactionBacklog.sstablesPerRead(maxOverlap, fanOut));
-        }
     }
 
     @Override

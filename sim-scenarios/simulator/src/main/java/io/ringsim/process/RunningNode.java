@@ -550,7 +550,7 @@ public final class RunningNode implements NodeInspector {
         };
     }
 
-    /** Returns the distribution of the wait of a request that reaches a resource now. */
+    /** Returns the state of the queue for a request that reaches a resource now. */
     public QueueDelay queueDelay(NodeResource resource) {
         long now = ring.simulation().clock().nanos();
         return switch (resource) {
@@ -580,7 +580,7 @@ public final class RunningNode implements NodeInspector {
 
     private long streamedBacklog() {
         return sizedDisk().store().tables().keySet().stream()
-                .mapToLong(table -> sizedDisk().backlog(table).bytes())
+                .mapToLong(sizedDisk()::backlog)
                 .sum();
     }
 

@@ -27,6 +27,9 @@ final class TableWrites {
     /** The number of steps in which the data of one TTL expires. */
     private static final int EXPIRY_STEPS = 100;
 
+    /** The error of a sum of shares. The last route must take all remaining writes, or each flush would leave a gap. */
+    private static final double ROUNDING_ERROR = 1e-9;
+
     private final RunningRing ring;
     private final RingDesign.Table table;
     private final SortedMap<NodeId, HintBacklog> hints = new TreeMap<>();
@@ -102,11 +105,11 @@ final class TableWrites {
                     .toList());
             for (var missed : missedShares.entrySet()) {
                 var backlog = hints.computeIfAbsent(missed.getKey(), any -> new HintBacklog());
-                double rate = missed.getValue() * shares.writesOfCoordinator(route, missed.getKey());
-                for (var id : routeEntry.getValue()) {
+                double rate = missed.getValue() * shares.writesOfRoute(route, missed.getKey());
+                routeEntry.getValue().forEach((id, weight) -> {
                     var coordinator = ring.node(id);
-                    backlog.storeMissedWrites(coordinator, rate, seconds, hintWindow.apply(coordinator));
-                }
+                    backlog.storeMissedWrites(coordinator, rate * weight, seconds, hintWindow.apply(coordinator));
+                });
             }
         }
         hints.forEach((replica, backlog) -> backlog.trackDowntime(seconds, downReplicas.contains(replica)));
@@ -154,15 +157,18 @@ final class TableWrites {
         shedBytes.clear();
     }
 
-    /** Divides data among the routes by their numbers of coordinators, and keeps the part that each route accepts. */
+    /** Divides data among the routes by their shares of the requests, and keeps the part that each route accepts. */
     private static Map<TrafficShares.Route, SizedData> splitByRoute(SizedData data, TrafficShares shares) {
         var byRoute = new LinkedHashMap<TrafficShares.Route, SizedData>();
         var unassigned = data;
-        int remainingCoordinators = shares.coordinatorCount();
+        double remainingShare = 1;
         for (var route : shares.routes().entrySet()) {
-            var part = unassigned.first((double) route.getValue().size() / remainingCoordinators);
+            double share = route.getValue().values().stream()
+                    .mapToDouble(Double::doubleValue)
+                    .sum();
+            var part = remainingShare - share < ROUNDING_ERROR ? unassigned : unassigned.first(share / remainingShare);
             unassigned = unassigned.minus(part);
-            remainingCoordinators -= route.getValue().size();
+            remainingShare -= share;
             byRoute.put(route.getKey(), part.within(route.getKey().available()));
         }
         return byRoute;

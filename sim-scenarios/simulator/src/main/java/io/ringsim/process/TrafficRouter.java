@@ -22,12 +22,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -67,7 +64,7 @@ public final class TrafficRouter {
      *
      * @param slow the replicas that get reads only if no other replica of their datacenter can serve them
      */
-    record Placement(RingView view, Keyspace keyspace, List<NodeId> slow) {}
+    record Placement(RingView view, Keyspace keyspace, List<NodeId> slow, ClientDatacenters clients) {}
 
     private record Route(boolean isWrite, Token token, NodeId coordinator) {}
 
@@ -84,29 +81,26 @@ public final class TrafficRouter {
     private final ConsistencyLevel level;
     private final Optional<AcknowledgementRule> acknowledgementRule;
     private final List<Segment> segments = new ArrayList<>();
-    private final NavigableMap<Double, Segment> segmentStarts = new TreeMap<>();
     private final Set<String> datacenters = new HashSet<>();
     private final Coverage wholeRing;
+    private final boolean hasDynamicSnitch;
 
     TrafficRouter(Placement placement, ConsistencyLevel level, RingSettings settings) {
         this.placement = placement;
         this.view = placement.view;
         this.level = level;
+        this.hasDynamicSnitch = settings.requests().routing().dynamicSnitch();
         boolean usesLog = settings.operations().topologyProtocol() == TopologyProtocol.LOG;
         this.acknowledgementRule =
                 usesLog ? Optional.empty() : Optional.of(settings.requests().acknowledgements());
         var ringRanges = ranges(view);
         wholeRing = Coverage.of(ringRanges);
 
-        double start = 0;
         for (var entry : groupByReplicas(ringRanges, placement).entrySet()) {
             double share = Coverage.of(entry.getValue()).width().doubleValue()
                     / wholeRing.width().doubleValue();
-            var segment = new Segment(entry.getValue(), entry.getKey(), share);
-            segments.add(segment);
-            segmentStarts.put(start, segment);
+            segments.add(new Segment(entry.getValue(), entry.getKey(), share));
             entry.getKey().forEach(node -> datacenters.add(view.location(node).datacenter()));
-            start += share;
         }
     }
 
@@ -144,15 +138,17 @@ public final class TrafficRouter {
         return Collections.unmodifiableList(segments);
     }
 
-    /** Returns the segment of a key, given a uniformly distributed number from 0 to 1. */
-    public Segment segmentAt(double position) {
-        return Objects.requireNonNull(segmentStarts.floorEntry(position)).getValue();
+    public ClientDatacenters clients() {
+        return placement.clients;
     }
 
-    /** Returns whether a node is a member in a datacenter that has replicas. Clients use no other coordinators. */
+    /** Returns whether a node is a member in a datacenter that has clients, or has replicas and may get clients by a failover. */
     public boolean canCoordinate(NodeId node) {
-        return view.ring().isMember(node)
-                && datacenters.contains(view.location(node).datacenter());
+        if (!view.ring().isMember(node)) {
+            return false;
+        }
+        var datacenter = view.location(node).datacenter();
+        return clients().parts().contains(datacenter) || (clients().mayFailOver() && datacenters.contains(datacenter));
     }
 
     /** Plans a write or a read of a key in a segment. */
@@ -178,6 +174,33 @@ public final class TrafficRouter {
                         coordinator,
                         (from, peers, locations) -> byProximity(from, peers),
                         isAlive);
+    }
+
+    /**
+     * Returns the live replicas that are as near to the coordinator of a read as one of them, including that one. The dynamic
+     * snitch orders such replicas by their latest latencies, so each of them is equally likely to get the read.
+     */
+    public List<NodeId> equallyNear(Segment segment, NodeId coordinator, NodeId replica, Predicate<NodeId> isAlive) {
+        var replicas = placement
+                .keyspace
+                .replication()
+                .replicas(view.ring(), segment.ranges.get(0).right());
+        if (!hasDynamicSnitch || replica.equals(coordinator) || !replicas.contains(replica)) {
+            return List.of(replica);
+        }
+        var home = view.location(coordinator);
+        var location = view.location(replica);
+        var equallyNear = new ArrayList<NodeId>();
+        for (var other : replicas) {
+            var otherLocation = view.location(other);
+            boolean hasSameDistance = otherLocation.datacenter().equals(location.datacenter())
+                    && otherLocation.equals(home) == location.equals(home);
+            boolean hasSameSpeed = placement.slow.contains(other) == placement.slow.contains(replica);
+            if (hasSameDistance && hasSameSpeed && !other.equals(coordinator) && isAlive.test(other)) {
+                equallyNear.add(other);
+            }
+        }
+        return equallyNear;
     }
 
     private List<NodeId> byProximity(NodeId from, Collection<NodeId> peers) {

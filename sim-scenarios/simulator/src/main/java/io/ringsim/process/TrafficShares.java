@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,6 +24,11 @@ final class TrafficShares {
     static final class Share {
         double reads;
         double writes;
+
+        /** The shares of the table's reads and of its writes that reach the node, whatever their rates. */
+        private double shareOfReads;
+
+        private double shareOfWrites;
 
         /** The speculative retries that the node would receive if every read were late. */
         double spareReads;
@@ -57,9 +61,8 @@ final class TrafficShares {
     private static final double RATE_TOLERANCE = 0.01;
 
     private final SortedMap<NodeId, Share> shares = new TreeMap<>();
-    private final Map<Route, List<NodeId>> routes = new LinkedHashMap<>();
+    private final Map<Route, Map<NodeId, Double>> routes = new LinkedHashMap<>();
     private final Coverage wholeRing;
-    private final int coordinatorCount;
     private final double commonRate;
     private final double readRate;
     private final double writeRate;
@@ -85,8 +88,21 @@ final class TrafficShares {
         assignRanges(router);
 
         var groups = groupCoordinators(router, serving, nodes, reaches);
-        coordinatorCount = groups.values().stream().mapToInt(Set::size).sum();
-        groups.forEach((group, members) -> distribute(router, members, group.unreachable));
+        var connected = new TreeSet<String>();
+        groups.keySet().forEach(group -> connected.add(group.location.datacenter()));
+        var clientShares = router.clients().shares(connected);
+
+        // Clients retry on another coordinator of their datacenter, so those that cannot serve any read get no traffic.
+        groups.keySet().removeIf(group -> !clientShares.containsKey(group.location.datacenter()));
+        groups.values().removeIf(members -> !canServeAnyRead(router, members.first(), reaches));
+        var coordinatorCounts = new TreeMap<String, Integer>();
+        groups.forEach(
+                (group, members) -> coordinatorCounts.merge(group.location.datacenter(), members.size(), Integer::sum));
+        groups.forEach((group, members) -> {
+            var datacenter = group.location.datacenter();
+            double weight = clientShares.getOrDefault(datacenter, 0.0) / coordinatorCounts.getOrDefault(datacenter, 1);
+            distribute(router, members, weight, group.unreachable);
+        });
         commonRate = computeCommonRate();
     }
 
@@ -113,8 +129,6 @@ final class TrafficShares {
                 groups.computeIfAbsent(group, any -> new TreeSet<>()).add(node);
             }
         }
-        // Clients retry on another coordinator, so coordinators that cannot serve any read get no traffic.
-        groups.values().removeIf(members -> !canServeAnyRead(router, members.first(), reaches));
         return groups;
     }
 
@@ -127,23 +141,34 @@ final class TrafficShares {
                         .isEmpty());
     }
 
-    /** Adds the requests of one group of coordinators to the shares of the nodes, and records the group's route. */
-    private void distribute(TrafficRouter router, NavigableSet<NodeId> group, List<NodeId> unreachable) {
+    /**
+     * Adds the requests of one group of coordinators to the shares of the nodes, and records the group's route.
+     *
+     * @param weight the share of all requests that each of the coordinators gets
+     */
+    private void distribute(TrafficRouter router, NavigableSet<NodeId> group, double weight, List<NodeId> unreachable) {
         Predicate<NodeId> isAlive = Predicate.not(new HashSet<>(unreachable)::contains);
         var unavailable = new ArrayList<TokenRange>();
         var coordinatorShare = new Share();
         for (var segment : router.segments()) {
             segment.representatives(group).forEach((node, count) -> {
-                double requestShare = segment.share() * count / coordinatorCount;
+                double requestShare = segment.share() * count * weight;
                 var targets = router.plan(/* isWrite= */ false, segment, node, isAlive);
-                var readReplicas = targets.contacts();
-                for (var spare : targets.replicas()
-                        .subList(readReplicas.size(), targets.replicas().size())) {
-                    shareOf(spare).spareReads += readRate * segment.share() * count / coordinatorCount;
+                for (var replica : targets.replicas()) {
+                    var candidates = router.equallyNear(segment, node, replica, isAlive);
+                    for (var candidate : candidates) {
+                        if (targets.contacts().contains(replica)) {
+                            addReads(candidate, node, coordinatorShare, requestShare / candidates.size());
+                        } else {
+                            shareOf(candidate).spareReads += readRate * requestShare / candidates.size();
+                        }
+                    }
                 }
+                addCommonRequests(targets.contacts(), readRate * requestShare);
+
                 var writeReplicas =
                         router.plan(/* isWrite= */ true, segment, node, isAlive).contacts();
-                addRequests(readReplicas, writeReplicas, node, coordinatorShare, requestShare);
+                addWrites(writeReplicas, node, coordinatorShare, requestShare);
                 if (writeReplicas.isEmpty()) {
                     unavailable.addAll(segment.ranges());
                 }
@@ -151,8 +176,8 @@ final class TrafficShares {
         }
 
         var route = new Route(wholeRing.minus(Coverage.of(unavailable)), unreachable);
-        routes.computeIfAbsent(route, any -> new ArrayList<>()).addAll(group);
         for (var node : group) {
+            routes.computeIfAbsent(route, any -> new LinkedHashMap<>()).put(node, weight);
             shareOf(node).rowsSent += coordinatorShare.rowsSent / group.size();
             shareOf(node).rowsReceived += coordinatorShare.rowsReceived / group.size();
         }
@@ -162,19 +187,20 @@ final class TrafficShares {
         return shares.computeIfAbsent(node, any -> new Share());
     }
 
+    /** Returns the requests per second that a node serves under this routing, at the client rates of another. */
+    double requestsOf(NodeId node, TrafficShares rates) {
+        return shareOf(node).shareOfReads * rates.readRate + shareOf(node).shareOfWrites * rates.writeRate;
+    }
+
     /** Returns whether the shares still describe the rates at a time since the traffic started. */
     boolean isCurrent(TableTraffic traffic, Duration time) {
         return Math.abs(traffic.reads().at(time) - readRate) <= RATE_TOLERANCE * readRate
                 && Math.abs(traffic.writes().at(time) - writeRate) <= RATE_TOLERANCE * writeRate;
     }
 
-    /** Returns the coordinators of each route. */
-    Map<Route, List<NodeId>> routes() {
+    /** Returns the coordinators of each route, with their shares of all requests. The remaining requests fail. */
+    Map<Route, Map<NodeId, Double>> routes() {
         return routes;
-    }
-
-    int coordinatorCount() {
-        return coordinatorCount;
     }
 
     Coverage wholeRing() {
@@ -185,11 +211,11 @@ final class TrafficShares {
         return writeRate;
     }
 
-    /** Returns the writes per second that one coordinator of a route has for a replica. */
-    double writesOfCoordinator(Route route, NodeId replica) {
+    /** Returns the writes per second for a replica if all writes took one route. */
+    double writesOfRoute(Route route, NodeId replica) {
         double width =
                 shareOf(replica).ranges.intersect(route.available).width().doubleValue();
-        return writeRate * width / wholeRing.width().doubleValue() / coordinatorCount;
+        return writeRate * width / wholeRing.width().doubleValue();
     }
 
     /** Returns the requests per second that two replicas of the same request have in common, as a mean over requests. */
@@ -210,30 +236,28 @@ final class TrafficShares {
         return sum == 0 ? 0 : squares / sum;
     }
 
-    /** Adds a share of the table's requests, which one coordinator sends to the given replicas. */
-    private void addRequests(
-            List<NodeId> readReplicas,
-            List<NodeId> writeReplicas,
-            NodeId coordinator,
-            Share coordinatorShare,
-            double share) {
+    /** Adds a share of the table's reads, which one coordinator sends to a replica. */
+    private void addReads(NodeId replica, NodeId coordinator, Share coordinatorShare, double share) {
         double reads = readRate * share;
-        double writes = writeRate * share;
-        for (var replica : readReplicas) {
-            shareOf(replica).reads += reads;
-            if (!replica.equals(coordinator)) {
-                shareOf(replica).rowsSent += reads;
-                coordinatorShare.rowsReceived += reads;
-            }
+        shareOf(replica).reads += reads;
+        shareOf(replica).shareOfReads += share;
+        if (!replica.equals(coordinator)) {
+            shareOf(replica).rowsSent += reads;
+            coordinatorShare.rowsReceived += reads;
         }
+    }
+
+    /** Adds a share of the table's writes, which one coordinator sends to the given replicas. */
+    private void addWrites(List<NodeId> writeReplicas, NodeId coordinator, Share coordinatorShare, double share) {
+        double writes = writeRate * share;
         for (var replica : writeReplicas) {
             shareOf(replica).writes += writes;
+            shareOf(replica).shareOfWrites += share;
             if (!replica.equals(coordinator)) {
                 shareOf(replica).rowsReceived += writes;
                 coordinatorShare.rowsSent += writes;
             }
         }
-        addCommonRequests(readReplicas, reads);
         addCommonRequests(writeReplicas, writes);
     }
 

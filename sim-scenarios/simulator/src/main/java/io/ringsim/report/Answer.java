@@ -8,6 +8,7 @@ import io.ringsim.history.RunText;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -66,6 +67,7 @@ public final class Answer {
     /** Returns the brief form, followed by a line on the invariants that were not checked, if there are any. */
     public static List<Line> briefLinesOf(RunResult run) {
         var lines = new ArrayList<Line>(run.metrics().isEmpty() ? List.of() : new Answer(run).briefLines());
+        assumedClients(run).ifPresent(lines::add);
         describeUncheckedInvariants(run).ifPresent(text -> lines.add(Line.info("Not checked", text)));
         return lines;
     }
@@ -74,7 +76,12 @@ public final class Answer {
     static List<Line> headerLinesOf(RunResult run) {
         var lines = briefLinesOf(run);
         new Answer(run).streamingLine().ifPresent(lines::remove);
+        run.load().ifPresent(load -> lines.add(0, Line.info("Load", load.describe())));
         return lines;
+    }
+
+    private static Optional<Line> assumedClients(RunResult run) {
+        return run.warningOf(WarningKind.ASSUMED_CLIENTS).map(warning -> Line.info("Assumed", warning.toString()));
     }
 
     private static Optional<String> describeUncheckedInvariants(RunResult run) {
@@ -170,6 +177,7 @@ public final class Answer {
         }
         lines.add(RiskLine.of(run));
         run.clients().map(this::clientsLine).ifPresent(lines::add);
+        assumedClients(run).ifPresent(lines::add);
         staleDataLine().ifPresent(lines::add);
         longestOverload(run)
                 .ifPresent(longest -> lines.add(Line.warning("Overload", RunText.describeOverload(longest, run))));

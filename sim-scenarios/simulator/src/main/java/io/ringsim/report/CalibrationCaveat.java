@@ -14,7 +14,9 @@ public final class CalibrationCaveat {
     public static Optional<String> of(RunResult run) {
         return of(
                 run.profile().stream().toList(),
-                /* hasLatencies= */ run.clients().isPresent());
+                /* hasLatencies= */ run.clients()
+                        .flatMap(clients -> clients.total().max())
+                        .isPresent());
     }
 
     /**

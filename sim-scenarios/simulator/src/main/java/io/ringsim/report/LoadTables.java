@@ -8,8 +8,11 @@ import io.ringsim.history.RunResult;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.workload.RequestStats;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The tables of client requests and of resource utilization, for the command and the report. */
 public final class LoadTables {
@@ -33,28 +36,44 @@ public final class LoadTables {
             rows.add(new ClientRow(group.label(), group.stats(), !block.equals(previousBlock)));
             previousBlock = block;
         }
-        return DataTable.of(rows)
+        var table = DataTable.of(rows)
                 .text("Clients", ClientRow::label)
                 .count("Requests", row -> row.stats().count())
-                .count("Failed", row -> row.stats().failed())
+                .number("Failed", ClientRow::stats, stats -> qualifyErrors(Amounts.count(stats.failed()), stats))
                 .html(LoadTables::failureCell)
-                .percentage("Error rate", row -> row.stats().errorRate())
+                .number(
+                        "Error rate",
+                        ClientRow::stats,
+                        stats -> qualifyErrors(Amounts.percentage(stats.errorRate()), stats))
                 .html(LoadTables::failureCell)
-                .count("Retries", row -> row.stats().retries())
-                .duration("Mean", row -> row.stats().mean())
-                .duration("p50", row -> row.stats().p50())
-                .duration("p95", row -> row.stats().p95())
-                .duration("p99", row -> row.stats().p99())
-                .duration("p99.9", row -> row.stats().p999())
-                .duration("Max", row -> row.stats().max());
+                .count("Retries", row -> row.stats().retries());
+        if (total.max().isEmpty()) {
+            return table;
+        }
+        Function<Optional<Duration>, String> format =
+                latency -> latency.map(Amounts::duration).orElse("-");
+        return table.number("Mean", row -> row.stats().mean(), format)
+                .number("p50", row -> row.stats().p50(), format)
+                .number("p95", row -> row.stats().p95(), format)
+                .number("p99", row -> row.stats().p99(), format)
+                .number("p99.9", row -> row.stats().p999(), format)
+                .number("Max", row -> row.stats().max(), format);
     }
 
     /** Returns the report's table of all groups, in which a rule separates the blocks. */
     static Element clients(RunResult.ClientsRun clients) {
         return HtmlTable.of(
-                "By workload, type, consistency level, datacenter, error and phase. Latencies include retries and failed requests.",
+                "By workload, type, consistency level, datacenter, error and phase. Latencies are those of workloads, and include retries and failed requests.",
                 clients(clients.total(), clients.groups()),
                 row -> row.startsBlock() ? "first" : "");
+    }
+
+    /** Returns a formatted count or rate of errors, or says that the errors were not all checked. */
+    static String qualifyErrors(String errors, RequestStats stats) {
+        if (stats.unchecked() == 0) {
+            return errors;
+        }
+        return stats.failed() == 0 ? "not checked" : "at least " + errors;
     }
 
     private static Element failureCell(ClientRow row, String text) {
@@ -62,8 +81,11 @@ public final class LoadTables {
     }
 
     public static DataTable<ResourceUse> resources(List<ResourceUse> resources) {
+        boolean isOverloaded = resources.stream().anyMatch(use -> use.peak() > 1);
         return DataTable.of(resources)
-                .text("Utilization", use -> use.resource().label())
+                .text(
+                        isOverloaded ? "Demand" : "Utilization",
+                        use -> use.resource().label())
                 .percentage("Mean", ResourceUse::mean)
                 .percentage("Peak", ResourceUse::peak)
                 .text("On", ResourceUse::node)

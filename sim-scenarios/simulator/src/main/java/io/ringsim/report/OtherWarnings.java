@@ -17,6 +17,7 @@ public final class OtherWarnings {
         return run.warnings().stream()
                 .filter(warning -> switch (warning.kind()) {
                     case LOST_WRITES, MINORITY_WRITES, FULL_DISK, IDLE_PLUGIN -> false;
+                    case INCOMPLETE_READS, ASSUMED_CLIENTS -> false;
                     case NO_SPACE ->
                         run.failedOperation()
                                 .filter(failed -> failed.failure().cause() == Operation.Cause.DISK_FULL
@@ -24,6 +25,7 @@ public final class OtherWarnings {
                                 .isEmpty();
                     case FAILED_REQUESTS -> run.worstMinute().isEmpty();
                     case OVERLOAD -> !shownResource.equals(Optional.of(warning.subject()));
+                    case HIGH_UTILIZATION -> shownResource.isEmpty();
                     default -> true;
                 })
                 .toList();

@@ -44,13 +44,16 @@ public final class PhaseTable {
 
     private static List<Row> rows(RunResult run) {
         var rows = new ArrayList<Row>();
-        run.fullestDisk().map(PhaseTable::diskRow).ifPresent(rows::add);
+        run.fullestDisk().ifPresent(fullest -> rows.add(diskRow(fullest, run)));
         busiestResources(run).forEach(use -> rows.add(utilizationRow(use)));
-        if (run.clients().isPresent()) {
-            rows.add(requestsRow("p99 latency", stats -> Amounts.duration(stats.p99()), run));
-            if (run.clients().get().total().failed() > 0) {
-                rows.add(requestsRow("Error rate", stats -> Metric.formatPercentage(stats.errorRate()), run));
-            }
+        var total = run.clients().map(RunResult.ClientsRun::total);
+        if (total.flatMap(RequestStats::p99).isPresent()) {
+            // The counts of the phases include declared requests, which have no latency.
+            var note = run.worstMinute().isPresent() ? "of the workloads' requests" : describeCounts(run);
+            rows.add(new Row("p99 latency", phase -> phase.clients().p99().map(Amounts::duration), note));
+        }
+        if (total.isPresent() && total.get().succeeded() < total.get().count()) {
+            rows.add(errorRateRow(run));
         }
         return rows;
     }
@@ -70,54 +73,57 @@ public final class PhaseTable {
                 .toList();
     }
 
-    private static Row diskRow(DiskUse fullest) {
+    /** Returns the row of the peaks of the phases. Its note has the final use, if the last phase ends below its peak. */
+    private static Row diskRow(DiskUse fullest, RunResult run) {
         // For a disk that stays below a tenth of its capacity, bytes say more than a percentage.
         boolean isInPercent = fullest.peak() >= fullest.capacity().orElse(Long.MAX_VALUE) / 10;
-        Function<OperationFacts.Disk, String> format = disk -> isInPercent
-                ? Amounts.percentage((double) disk.bytes() / disk.capacity().orElse(Long.MAX_VALUE))
-                : Amounts.bytes(disk.bytes());
+        Function<OperationFacts.Disk, String> format = disk -> disk.capacity()
+                .filter(capacity -> isInPercent)
+                .map(capacity -> Amounts.percentage((double) disk.bytes() / capacity))
+                .orElse(Amounts.bytes(disk.bytes()));
         var note = "peak on " + fullest.node()
                 + (isInPercent ? ", of " + Amounts.bytes(fullest.capacity().orElseThrow()) : "");
         // If the peak depends on the SSTable sizes, the range holds its lowest and its highest value.
-        if (!fullest.range().isEmpty()) {
-            note += "; range " + format.apply(fullest.range().get(0)) + " to "
-                    + format.apply(fullest.range().get(1));
+        var ends = fullest.range().stream().map(format).distinct().toList();
+        if (ends.size() > 1) {
+            note += (fullest.mayLackSpace() ? "; space needed " : "; range ") + String.join(" to ", ends);
+        }
+        var lastPhase = run.phases().get(run.phases().size() - 1);
+        var end = fullest.fullestAtEnd().map(format);
+        if (end.isPresent() && !end.equals(lastPhase.fullestDisk().map(format))) {
+            note += "; " + end.get() + " at the end";
         }
         return new Row("Fullest disk", phase -> phase.fullestDisk().map(format), note);
     }
 
     private static Row utilizationRow(ResourceUse overall) {
+        String demand = Math.round(100 * overall.peak()) > 100 ? ", demand " + Amounts.percentage(overall.peak()) : "";
         return new Row(
                 "Busiest " + overall.resource().label(),
                 phase -> phase.resources().stream()
                         .filter(use -> use.resource() == overall.resource())
                         .findFirst()
-                        .map(use -> Amounts.percentage(use.peak())),
-                "of the time; peak on " + overall.node());
+                        .map(use -> Amounts.percentage(Math.min(1, use.peak()))),
+                "of the time; peak on " + overall.node() + demand);
     }
 
-    /**
-     * Returns the row for one statistic of the client requests. Its note gives the value in the worst minute if the run
-     * has one, and otherwise the number of requests in each phase.
-     */
-    private static Row requestsRow(String label, Function<RequestStats, String> format, RunResult run) {
-        Optional<String> worstMinuteNote = Optional.empty();
-        if (run.worstMinute().isPresent()) {
-            var minute = run.worstMinute().get();
-            String criterion = minute.clients().failed() > 0
-                    ? " in the minute with most errors, from "
-                    : " in the worst minute, from ";
-            Duration start = Duration.ofSeconds(minute.from().toSeconds());
-            worstMinuteNote = Optional.of(format.apply(minute.clients()) + criterion + Amounts.duration(start));
-        }
-        String countsNote = run.phases().stream()
-                .map(phase -> Amounts.count(phase.clients().count()))
-                .collect(Collectors.joining(" / ", "of ", " requests"));
+    private static Row errorRateRow(RunResult run) {
+        var note = run.worstMinute()
+                .filter(minute -> minute.clients().failed() > 0)
+                .map(minute -> Metric.formatPercentage(minute.clients().errorRate())
+                        + " in the minute with most errors, from "
+                        + Amounts.duration(Duration.ofSeconds(minute.from().toSeconds())));
         return new Row(
-                label,
+                "Error rate",
                 phase -> Optional.of(phase.clients())
                         .filter(stats -> stats.count() > 0)
-                        .map(format),
-                worstMinuteNote.orElse(countsNote));
+                        .map(stats -> LoadTables.qualifyErrors(Metric.formatPercentage(stats.errorRate()), stats)),
+                note.orElse(describeCounts(run)));
+    }
+
+    private static String describeCounts(RunResult run) {
+        return run.phases().stream()
+                .map(phase -> Amounts.count(phase.clients().count()))
+                .collect(Collectors.joining(" / ", "of ", " requests"));
     }
 }

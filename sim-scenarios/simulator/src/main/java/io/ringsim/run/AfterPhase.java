@@ -1,10 +1,12 @@
 package io.ringsim.run;
 
+import io.ringsim.check.expectation.MetricThreshold;
 import io.ringsim.hardware.NodeBacklog;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.metric.Period;
 import io.ringsim.metric.Phase;
 import io.ringsim.process.RunningRing;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -14,8 +16,9 @@ import java.util.Optional;
  * Extends a run after its timeline, until it is clear whether the final ring can carry the declared traffic. Declared
  * traffic is the rate of reads and writes that a scenario states for a table, which is computed and not sent.
  *
- * <p>The workloads are stopped and the data is frozen during the extension, so the final disk use does not change. The
- * durations that the run reports exclude the extension.
+ * <p>The declared data is frozen during the extension, so the final disk use does not change. A workload is stopped,
+ * unless an expectation bounds its latency after the change. Such a bound also extends a run without declared traffic.
+ * The durations that the run reports exclude the extension.
  */
 final class AfterPhase {
 
@@ -40,29 +43,40 @@ final class AfterPhase {
                         .anyMatch(series -> series.rate().at(ring.now()) > 0);
         // An unfinished operation rules out the extension: the ring is not final yet, and the extension would inflate
         // the duration of the operation.
-        boolean isNeeded =
-                hasTraffic && !maxLength.isZero() && ring.unfinishedOperations().isEmpty();
-        if (isNeeded && settleBeforeDeadline()) {
+        boolean canExtend = !maxLength.isZero() && ring.unfinishedOperations().isEmpty();
+        var lastChangeEnd = Period.spanOf(parts.dispatcher.changePeriods()).map(Period::until);
+        var recoveryEnd = lastChangeEnd.orElse(Duration.ZERO).plus(Phase.RECOVERY_TIME);
+        boolean lacksLatencies = parts.scenario().workloads().stream().anyMatch(this::hasLatencyBound)
+                && lastChangeEnd.isPresent()
+                && ring.now().compareTo(recoveryEnd) < 0;
+        if (canExtend && (hasTraffic || lacksLatencies) && settleBeforeDeadline()) {
             freezeData();
-            runUntilStable(maxLength);
+            runUntilStable(recoveryEnd, maxLength);
         }
         return parts.progress.earlyEnd();
     }
 
+    private boolean hasLatencyBound(Workload workload) {
+        return parts.scenario().expect().stream()
+                .anyMatch(expectation -> expectation instanceof MetricThreshold threshold
+                        && threshold.boundsFinalLatencyOf(workload.name()));
+    }
+
     private void freezeData() {
-        parts.clients.workloads().forEach(workload -> workload.clients().stop());
+        for (var checks : parts.clients.workloads()) {
+            if (!hasLatencyBound(checks.clients().workload())) {
+                checks.clients().stop();
+            }
+        }
         ring.traffic().freezeData();
         parts.sampler.stopSamplingCompaction();
     }
 
-    private void runUntilStable(Duration maxLength) {
+    private void runUntilStable(Duration recoveryEnd, Duration maxLength) {
         var start = ring.now();
-        var lastChangeEnd = Period.spanOf(parts.dispatcher.changePeriods())
-                .map(Period::until)
-                .orElse(Duration.ZERO);
-        var end = Collections.max(List.of(lastChangeEnd.plus(Phase.RECOVERY_TIME), start.plus(MIN_STABLE_TIME)));
+        var end = Collections.max(List.of(recoveryEnd, start.plus(MIN_STABLE_TIME)));
         while (ring.now().minus(start).compareTo(maxLength) < 0 && !parts.progress.isStopped()) {
-            if (isLoadChanging()) {
+            if (ring.traffic().isActive() && isLoadChanging()) {
                 end = Collections.max(List.of(end, ring.now().plus(MIN_STABLE_TIME)));
             } else if (ring.now().compareTo(end) >= 0) {
                 break;

@@ -17,7 +17,6 @@ import io.ringsim.storage.sized.DiskUsage;
 import io.ringsim.storage.sized.SizedDisk;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ final class DiskSampler implements DiskGauges.Source {
     /** The samples of each node that differ from the previous one. */
     private final Map<NodeId, List<Level>> samples = new LinkedHashMap<>();
 
-    private final Map<NodeId, Long> initialBytes = new HashMap<>();
+    private final Map<NodeId, Long> initialBytes = new LinkedHashMap<>();
 
     DiskSampler(RingInspector ring) {
         this.ring = ring;
@@ -184,8 +183,15 @@ final class DiskSampler implements DiskGauges.Source {
     Optional<DiskUse> fullestDiskUse() {
         var wholeRun = Period.fromStart(ring.now());
         return selectDisk(gauge -> gauge.peak(wholeRun)).map(peak -> {
-            var fullestDisk = new FullestDisk(peak, peaks.fullestDiskRange());
-            return fullestDisk.toDiskUse(ring, initialBytes.getOrDefault(peak.node(), 0L));
+            var initial = initialBytes.entrySet().stream()
+                    .map(bytes -> new Disk(
+                            bytes.getKey(),
+                            bytes.getValue(),
+                            ring.node(bytes.getKey()).capacity()))
+                    .max(Disk.BY_FULLNESS);
+            var fullestDisk = new FullestDisk(peak, initial.orElse(peak), peaks.fullestDiskRange());
+            var atEnd = selectDisk(gauge -> gauge.lastSample(wholeRun));
+            return fullestDisk.toDiskUse(ring, initialBytes.getOrDefault(peak.node(), 0L), atEnd);
         });
     }
 

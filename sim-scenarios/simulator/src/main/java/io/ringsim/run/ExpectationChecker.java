@@ -68,6 +68,20 @@ final class ExpectationChecker implements Observations {
                 .toList();
     }
 
+    /** Returns the result of each expectation, given the findings of {@link #evaluateAll}. */
+    List<RunResult.ExpectationRun> resultsOf(List<Finding> findings, Optional<String> earlyEndReason) {
+        var results = new ArrayList<RunResult.ExpectationRun>();
+        for (int i = 0; i < findings.size(); i++) {
+            var finding = findings.get(i);
+            var unchecked = scenario.expect().get(i).uncheckedReason(this);
+            results.add(
+                    unchecked.isPresent()
+                            ? RunResult.ExpectationRun.unchecked(finding.name(), unchecked.get())
+                            : RunResult.ExpectationRun.of(finding, earlyEndReason));
+        }
+        return results;
+    }
+
     /** Lists the expectations, as the scenario words them, of a run whose ring cannot be queried any more. */
     List<RunResult.ExpectationRun> skipAll(String earlyEndReason) {
         return scenario.expect().stream()

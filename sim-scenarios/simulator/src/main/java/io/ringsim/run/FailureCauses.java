@@ -7,6 +7,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.history.RunText;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.Period;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.scenario.Impact;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,13 +24,16 @@ final class FailureCauses {
     /** Returns the clause to append to the expectation's message, or an empty string if no cause is known. */
     String explain(RunResult.ExpectationRun expectation) {
         Period period = periodOfFailure(expectation);
+        boolean addsNodes =
+                parts.ring.operations().stream().anyMatch(started -> started.hasRequestType(Bootstrap.class));
+        String orMoreNodes = addsNodes ? "" : ", or more nodes";
         if (expectation.missed().isEmpty()) {
-            return isUpperBoundOnDiskSpace(expectation) ? "; use larger disks, or more nodes" : "";
+            return isUpperBoundOnDiskSpace(expectation) ? "; use larger disks" + orMoreNodes : "";
         }
 
         String faults = describeFaults(period);
         return highestOverload(period)
-                .map(overload -> describe(overload) + (faults.isEmpty() ? "; use more nodes, or less traffic" : faults))
+                .map(overload -> describe(overload) + (faults.isEmpty() ? "; use less traffic" + orMoreNodes : faults))
                 .orElse(faults);
     }
 
@@ -74,7 +78,7 @@ final class FailureCauses {
     }
 
     private static String describe(Overload overload) {
-        return ", because the " + overload.resource().label() + " of " + overload.node() + " is overloaded ("
+        return ", because the " + overload.resource().label() + " of " + overload.node() + " is overloaded (demand "
                 + Amounts.percentage(overload.peak()) + ")";
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.storage.sized.DiskForecast.Level;
 import io.ringsim.storage.sized.DiskUsage;
 import io.ringsim.storage.sized.SizedDisk;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,13 +16,11 @@ import java.util.Optional;
  * The disk with the highest peak of a run, and the forecast for the whole ring.
  *
  * @param peak the disk at its peak
+ * @param initial the fullest disk at the start of the run
  * @param forecast empty if no disk has a forecast
  */
-record FullestDisk(Disk peak, Optional<DiskForecast.Range> forecast) {
-    /** The factor by which the highest peak of a forecast must exceed the lowest for their range to be reported. */
-    private static final double REPORTED_RANGE_FACTOR_MIN = 1.01;
-
-    DiskUse toDiskUse(RingInspector ring, long initialBytes) {
+record FullestDisk(Disk peak, Disk initial, Optional<DiskForecast.Range> forecast) {
+    DiskUse toDiskUse(RingInspector ring, long initialBytes, Optional<Disk> fullestAtEnd) {
         var disk = ring.node(peak.node()).sizedDisk();
         var peakUsage = usageAtPeak(disk);
         return new DiskUse(
@@ -33,6 +32,7 @@ record FullestDisk(Disk peak, Optional<DiskForecast.Range> forecast) {
                 peakUsage.compaction(),
                 peakUsage.cleanup(),
                 highestRequiredSpace(ring),
+                fullestAtEnd,
                 forecast.map(this::reportedBounds).orElse(List.of()));
     }
 
@@ -58,17 +58,15 @@ record FullestDisk(Disk peak, Optional<DiskForecast.Range> forecast) {
         return disks.stream().max(Disk.BY_FULLNESS);
     }
 
-    /** Returns the low and the high end of a forecast, or no disks if the range is narrow or lies below the peak. */
+    /**
+     * Returns the low and the high end of the peak, or no disks if the SSTable sizes do not matter. The forecast omits
+     * the disks that have not changed, and the peak of a run stops at the capacity, so both limit the low end.
+     */
     private List<Disk> reportedBounds(DiskForecast.Range range) {
-        boolean isWide =
-                range.high().share() > REPORTED_RANGE_FACTOR_MIN * range.low().share();
-        if (!isWide) {
-            return List.of();
-        }
-        // If the fullest disk is not the one that the forecast expects, its use does not depend on the variant, and it
-        // is the low end of the range.
-        var low = range.expected().node().equals(peak.node()) ? Disk.of(range.low()) : peak;
+        var atLeastInitial = Collections.max(List.of(initial, Disk.of(range.low())), Disk.BY_FULLNESS);
+        var low = Collections.min(List.of(peak, atLeastInitial), Disk.BY_FULLNESS);
         var high = Disk.of(range.high());
-        return Disk.BY_FULLNESS.compare(high, peak) >= 0 ? List.of(low, high) : List.of();
+        boolean isWide = Disk.BY_FULLNESS.compare(high, low) > 0;
+        return isWide && Disk.BY_FULLNESS.compare(high, peak) >= 0 ? List.of(low, high) : List.of();
     }
 }

@@ -2,11 +2,13 @@ package io.ringsim.run;
 
 import io.ringsim.check.DataLocator;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
 import io.ringsim.history.UnderReplication;
 import io.ringsim.metric.Gauges;
 import io.ringsim.metric.Period;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.process.MissingData;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
@@ -17,13 +19,18 @@ import io.ringsim.run.RingPlacement.ReplicaSet;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.SizedData;
+import io.ringsim.storage.WriteTimes;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +80,12 @@ final class PlacementLog {
 
     /** The replicas in each set that have missed writes of the declared traffic. */
     private final IdentityHashMap<ReplicaSet, List<NodeId>> replicasWithoutWrites = new IdentityHashMap<>();
+
+    /** The ranges of each table in which a replica lacks the initial data. */
+    private final Map<TableId, Map<NodeId, Coverage>> missingRanges = new HashMap<>();
+
+    /** The writes to each table that a replica has missed. */
+    private final Map<TableId, Map<NodeId, SizedData>> missingWrites = new HashMap<>();
 
     /** Whether ranges may have moved since the last {@link #update}, so that any node can lack writes. */
     private boolean mayHaveMovedRanges;
@@ -158,6 +171,9 @@ final class PlacementLog {
         }
         placement = new RingPlacement(tokenRing, keyspaces);
         mayHaveMovedRanges = true;
+        // Reads reach a new replica from now on, although the operation that skips its data may not have ended.
+        mayLackData |=
+                ring.unfinishedOperations().stream().anyMatch(operation -> operation.hasEffect(Effect.SKIPS_STREAMING));
         mustReadDisks |= mayLackData;
         hadTooFewNodes |= placement.nodeShortage() > 0;
         balance.sample(tokenRing, placement.ownershipByKeyspace());
@@ -165,10 +181,11 @@ final class PlacementLog {
 
     private void findReplicasWithoutData(TokenRing tokenRing) {
         replicasWithoutData.clear();
+        missingRanges.clear();
         for (var node : ring.nodes()) {
             if (node.isServing() && tokenRing.isMember(node.id())) {
                 for (var set : replicaSetsOf(node.id())) {
-                    if (lacksData(node.id(), set, tokenRing)) {
+                    if (recordMissingRanges(node, set, tokenRing)) {
                         replicasWithoutData
                                 .computeIfAbsent(set, any -> new ArrayList<>())
                                 .add(node.id());
@@ -179,14 +196,29 @@ final class PlacementLog {
         }
     }
 
-    private boolean lacksData(NodeId node, ReplicaSet set, TokenRing tokenRing) {
+    /** Records the ranges of a set in which a node lacks the initial data of a table. Returns whether there are any. */
+    private boolean recordMissingRanges(NodeInspector node, ReplicaSet set, TokenRing tokenRing) {
+        boolean lacksData = false;
+        var ranges = Coverage.of(set.ranges());
         for (var table : ring.design().tablesOf(set.keyspace().name())) {
             var locator = new DataLocator(ring, tokenRing, set.keyspace().replication(), table);
-            if (!ring.design().isEmpty(table) && locator.lacksData(node, Coverage.of(set.ranges()))) {
-                return true;
+            if (!ring.design().isEmpty(table) && locator.lacksData(node.id(), ranges)) {
+                lacksData = true;
+                var missing = ranges.minus(node.disk().sized().initialDataRanges(table));
+                missingRanges.computeIfAbsent(table, any -> new TreeMap<>()).merge(node.id(), missing, Coverage::union);
             }
         }
-        return false;
+        return lacksData;
+    }
+
+    /** Returns the data of a table that its replicas lacked at the last {@link #update}. */
+    MissingData missingData(TableId table) {
+        var byReplica = new TreeMap<>(missingWrites.getOrDefault(table, Collections.emptyMap()));
+        missingRanges.getOrDefault(table, Collections.emptyMap()).forEach((node, ranges) -> {
+            // Only the ranges and times of the data matter, and not its size.
+            byReplica.merge(node, SizedData.of(ranges, WriteTimes.PAST, /* bytes= */ 1), SizedData::plus);
+        });
+        return new MissingData(byReplica);
     }
 
     /** Recomputes {@link #replicasWithoutWrites} if ranges may have moved or the traffic has changed. */
@@ -196,6 +228,7 @@ final class PlacementLog {
         }
         checkedTrafficVersion = ring.traffic().version();
         replicasWithoutWrites.clear();
+        missingWrites.clear();
         for (var node : ring.nodes()) {
             if (mayLackWrites(node)) {
                 checkWritesOf(node.id());
@@ -215,8 +248,10 @@ final class PlacementLog {
 
     private void checkWritesOf(NodeId node) {
         for (var keyspace : keyspaces()) {
-            writesMissedBy(node, keyspace, /* includesHinted= */ true)
-                    .forEach(data -> recordMissedWrites(node, keyspace, data));
+            writesMissedBy(node, keyspace, /* includesHinted= */ true).forEach((table, data) -> {
+                missingWrites.computeIfAbsent(table, any -> new TreeMap<>()).put(node, data);
+                recordMissedWrites(node, keyspace, data);
+            });
         }
     }
 
@@ -232,7 +267,7 @@ final class PlacementLog {
         }
     }
 
-    private List<SizedData> writesMissedBy(NodeId node, Keyspace keyspace, boolean includesHinted) {
+    private Map<TableId, SizedData> writesMissedBy(NodeId node, Keyspace keyspace, boolean includesHinted) {
         var owned = replicaSetsOf(node).stream()
                 .filter(set -> set.keyspace().equals(keyspace))
                 .flatMap(set -> set.ranges().stream());
@@ -244,7 +279,7 @@ final class PlacementLog {
         var warnings = new ArrayList<Warning>();
         for (var node : nodesEverWithoutWrites) {
             long bytes = keyspaces().stream()
-                    .flatMap(keyspace -> writesMissedBy(node, keyspace, /* includesHinted= */ false).stream())
+                    .flatMap(keyspace -> writesMissedBy(node, keyspace, /* includesHinted= */ false).values().stream())
                     .mapToLong(SizedData::bytes)
                     .sum();
             if (bytes > 0) {

@@ -4,12 +4,12 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.fault.Pause;
 import io.ringsim.scenario.fault.Verb;
 import io.ringsim.workload.Workloads;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -89,21 +89,33 @@ record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId
         return longestNanos;
     }
 
-    /** Returns the time that a message takes under the faults, given its time without them. */
-    long transitNanos(NodeId from, NodeId to, Verb verb, long usualNanos, Randomness random) {
-        long nanos = usualNanos;
-        for (var active : faults) {
-            if (active.fault instanceof MessageFault fault && active.links.contains(from, to)) {
-                if (fault.selector().isEmpty()) {
-                    nanos = Math.max(nanos, fault.delay().toNanos());
-                } else if (fault.selector().get().affectsDeclaredTraffic(verb)
-                        && random.withProbability(fault.rate())) {
-                    nanos = fault.kind() == MessageFault.Kind.LOSS
-                            ? NEVER
-                            : nanos + fault.delay().toNanos();
-                }
+    /** Returns the time that the faults make every message of a type take; {@link #NEVER} if they drop all of them. */
+    long delayNanos(NodeId from, NodeId to, Verb verb) {
+        long nanos = 0;
+        for (var fault : messageFaults(from, to, verb)) {
+            if (fault.kind() == MessageFault.Kind.LOSS && fault.rate() >= 1) {
+                return NEVER;
             }
+            long delay = fault.delay().toNanos();
+            nanos = fault.selector().isEmpty() ? Math.max(nanos, delay) : nanos + delay;
         }
         return nanos;
+    }
+
+    /** Returns whether a fault drops any messages of a type. */
+    boolean losesMessages(NodeId from, NodeId to, Verb verb) {
+        return messageFaults(from, to, verb).stream().anyMatch(fault -> fault.kind() == MessageFault.Kind.LOSS);
+    }
+
+    private List<MessageFault> messageFaults(NodeId from, NodeId to, Verb verb) {
+        var matches = new ArrayList<MessageFault>();
+        for (var active : faults) {
+            if (active.fault instanceof MessageFault fault
+                    && active.links.contains(from, to)
+                    && fault.selector().stream().allMatch(selector -> selector.affectsDeclaredTraffic(verb))) {
+                matches.add(fault);
+            }
+        }
+        return matches;
     }
 }

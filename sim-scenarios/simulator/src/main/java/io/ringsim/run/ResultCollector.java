@@ -7,8 +7,6 @@ import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.Measurements;
-import io.ringsim.metric.Period;
-import io.ringsim.metric.Phase;
 import io.ringsim.process.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
@@ -16,7 +14,6 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import io.ringsim.workload.History;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,9 +26,6 @@ import java.util.stream.Stream;
 
 /** Collects the statistics of a run for its {@link RunResult}. {@link RunVerdict} adds the results of the checks. */
 final class ResultCollector {
-    /** A run that ends within this time of its last change is considered to have only waited for the ring to settle. */
-    private static final Duration SETTLING_TIME = Duration.ofMinutes(2);
-
     private final RunParts parts;
     private final RunningRing ring;
 
@@ -52,6 +46,7 @@ final class ResultCollector {
                 .withNetwork(networkCounters())
                 .withFaults(parts.log.faults().results())
                 .withSteps(parts.timeline.stepRuns())
+                .withLoad(ring.traffic().loadRatio())
                 .withResources(parts.log.load().resources())
                 .withBacklogs(parts.log.load().backlogs())
                 .withTokenAllocation(parts.initialRing.isBalanced() ? Optional.of("balanced") : Optional.empty())
@@ -124,6 +119,9 @@ final class ResultCollector {
 
         var warnings = new ArrayList<>(result.warnings());
         warnings.addAll(parts.sampler.repairWarnings());
+        warnings.addAll(parts.traffic.warnings());
+        ClientWarnings.incompleteReads(measurements).ifPresent(warnings::add);
+        ClientWarnings.assumedDatacenters(parts.scenario(), ring.design()).ifPresent(warnings::add);
         var bounds = new ArrayList<Bound>();
         for (var expectation : parts.scenario().expect()) {
             if (expectation instanceof MetricThreshold threshold) {
@@ -151,33 +149,13 @@ final class ResultCollector {
                         measurements.declared().inPeriods(List.of(minute)).stats()));
     }
 
-    /**
-     * Returns the statistics of each phase. If the run has only settled after its change, the disk peaks of that time belong
-     * to the change, and the last phase reports the final use.
-     */
     private List<PhaseRun> phases(Measurements measurements) {
-        boolean endsWithChange = endsSoonAfterChange(measurements);
         var phases = new ArrayList<PhaseRun>();
         measurements.phases().forEach((phase, period) -> {
-            boolean includesSettling = endsWithChange && phase == Phase.DURING;
-            boolean reportsFinalUse = endsWithChange && phase == Phase.AFTER;
-            var periods = List.of(includesSettling ? new Period(period.from(), measurements.now()) : period);
-            var disk = parts.sampler
-                    .disks()
-                    .selectDisk(gauge -> reportsFinalUse ? gauge.lastSample(periods) : gauge.peak(periods));
+            var disk = parts.sampler.disks().selectDisk(gauge -> gauge.peak(List.of(period)));
             phases.add(PhaseRun.of(phase, period, measurements, parts.log.load(), disk));
         });
         return phases;
-    }
-
-    private static boolean endsSoonAfterChange(Measurements measurements) {
-        var change = measurements.phases().get(Phase.DURING);
-        if (change == null) {
-            return false;
-        }
-        var timeAfterChange =
-                measurements.now().minus(change.until()).minus(Period.totalLength(measurements.extension()));
-        return timeAfterChange.compareTo(SETTLING_TIME) < 0;
     }
 
     private SortedMap<String, Long> networkCounters() {

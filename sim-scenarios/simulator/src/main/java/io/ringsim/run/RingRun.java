@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * The execution of one scenario with one seed. A run passes through four phases, which share the {@link RunParts}:
  *
  * <ol>
- *   <li>{@link TimelinePhase} executes the steps. With declared traffic, {@link AfterPhase} extends it.
+ *   <li>{@link TimelinePhase} executes the steps. With declared traffic or a latency bound, {@link AfterPhase} extends it.
  *   <li>{@link WorkloadPhase} stops the clients, and checks what they wrote.
  *   <li>{@link SettlingPhase} waits until the nodes agree, and checks the ring.
  *   <li>{@link RunVerdict} builds the result.

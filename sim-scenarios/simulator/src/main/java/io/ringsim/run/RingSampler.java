@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeBacklog;
 import io.ringsim.history.LoadLog;
 import io.ringsim.history.SamplingPeriod;
@@ -8,6 +9,7 @@ import io.ringsim.metric.Gauge;
 import io.ringsim.metric.Gauges;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.node.Node;
+import io.ringsim.process.MissingData;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingObserver;
 import io.ringsim.process.RunningRing;
@@ -184,8 +186,12 @@ final class RingSampler implements RingObserver {
     void sampleAtBoundary() {
         if (isSmallRing()) {
             sample();
-        } else {
-            sampleReplicas();
+            return;
+        }
+        sampleReplicas();
+        if (ring.endedOperationCount() == ring.operations().size()) {
+            // A later sample would date the peak of this change to the phase after it.
+            disks.sample();
         }
     }
 
@@ -262,6 +268,10 @@ final class RingSampler implements RingObserver {
 
     Optional<UnderReplication> underReplication() {
         return placement.underReplication();
+    }
+
+    MissingData missingData(TableId table) {
+        return placement.missingData(table);
     }
 
     List<Warning> repairWarnings() {

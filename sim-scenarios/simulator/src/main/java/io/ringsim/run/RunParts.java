@@ -9,6 +9,7 @@ import io.ringsim.check.client.ClientChecks;
 import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.exemption.ProtocolRules;
 import io.ringsim.check.operation.HangDetector;
+import io.ringsim.data.TableId;
 import io.ringsim.history.RunHistory;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunLog;
@@ -18,6 +19,7 @@ import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
+import io.ringsim.process.MissingData;
 import io.ringsim.process.RunningRing;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
@@ -69,7 +71,7 @@ final class RunParts {
     final TrafficMeter traffic;
     final RunProgress progress;
     final SettlingTracker settling;
-    private final MetricTable metrics;
+    final MetricTable metrics;
 
     // The objects that check the run.
 
@@ -98,7 +100,8 @@ final class RunParts {
         this.history = new RunHistory(
                 ring, log.faults(), scenario.expect().stream().anyMatch(Expectation::allowsDocumentedLoss));
         ring.listen(history);
-        this.workloads = new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withRelevantViewAge);
+        this.workloads =
+                new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withRelevantViewAge, this::missingData);
         this.health = new RingHealth(history, scenario.model(), scenario.membership());
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
@@ -179,6 +182,10 @@ final class RunParts {
             availability = Optional.of(newChecker);
         }
         return availability.orElseThrow();
+    }
+
+    private MissingData missingData(TableId table) {
+        return sampler.missingData(table);
     }
 
     private boolean hasOpenSessions() {

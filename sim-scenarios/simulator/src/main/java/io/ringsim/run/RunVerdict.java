@@ -12,7 +12,6 @@ import io.ringsim.input.BadInputException;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.process.RunningRing;
 import io.ringsim.runtime.ActorFailedException;
-import io.ringsim.scenario.Expectation;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
@@ -117,18 +116,17 @@ final class RunVerdict {
                 ? Optional.of(EarlyEnd.CHECK_FAILED)
                 : reachedLimit;
         var earlyEndReason = earlyEnd.map(EarlyEnd::reason);
-        var expectations = findings.stream()
-                .map(finding -> RunResult.ExpectationRun.of(finding, earlyEndReason))
-                .toList();
+        var expectations = parts.checker.resultsOf(findings, earlyEndReason);
         var failure = testFailure.or(() -> firstFailure(expectations));
         if (failure.isEmpty() && reachedLimit.isEmpty()) {
             failure = untriggeredStepFailure();
         }
-        String reason = failure.map(Failure::reason).orElseGet(() -> describeLimit(reachedLimit, findings));
+        String reason = failure.map(Failure::reason).orElseGet(() -> describeUndecided(reachedLimit, expectations));
 
+        boolean isDecided = reachedLimit.isEmpty() && expectations.stream().allMatch(RunResult.ExpectationRun::passed);
         var invariantRuns = invariants.results(earlyEndReason);
         var clients = results.clientsRun(histories, counts);
-        var result = results.collect(verdictOf(failure, reachedLimit))
+        var result = results.collect(verdictOf(failure, isDecided))
                 .withReason(reason)
                 .withFailure(failure.map(Failure::violation))
                 .withEarlyEnd(earlyEnd)
@@ -136,14 +134,14 @@ final class RunVerdict {
                 .withExpectations(expectations)
                 .withNodes(nodes)
                 .withClients(clients);
-        return RunWarnings.withDerivedWarnings(results.withMetrics(result));
+        return RunWarnings.withDerivedWarnings(DefaultHardware.explain(results.withMetrics(result), parts));
     }
 
-    private static RunResult.Verdict verdictOf(Optional<Failure> failure, Optional<EarlyEnd> reachedLimit) {
+    private static RunResult.Verdict verdictOf(Optional<Failure> failure, boolean isDecided) {
         if (failure.isPresent()) {
             return RunResult.Verdict.FAILED;
         }
-        return reachedLimit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
+        return isDecided ? RunResult.Verdict.PASSED : RunResult.Verdict.UNDECIDED;
     }
 
     /**
@@ -237,15 +235,16 @@ final class RunVerdict {
                 .map(Failure::of);
     }
 
-    /** Returns the limit that ended the run, with the expectations that it left undecided, or an empty string. */
-    private static String describeLimit(Optional<EarlyEnd> reachedLimit, List<Expectation.Finding> findings) {
-        if (reachedLimit.isEmpty()) {
-            return "";
-        }
-        String undecided = findings.stream()
-                .filter(Expectation.Finding::isOpen)
-                .map(Expectation.Finding::name)
+    /** Returns the limit that ended the run and the expectations that are undecided, or an empty string. */
+    private static String describeUndecided(
+            Optional<EarlyEnd> reachedLimit, List<RunResult.ExpectationRun> expectations) {
+        String undecided = expectations.stream()
+                .filter(expectation -> expectation.status() == CheckResult.Status.SKIPPED)
+                .map(RunResult.ExpectationRun::name)
                 .collect(Collectors.joining("; "));
+        if (reachedLimit.isEmpty()) {
+            return undecided.isEmpty() ? "" : "it is unknown whether " + undecided;
+        }
         return reachedLimit.get().reason() + (undecided.isEmpty() ? "" : " before it was decided whether " + undecided);
     }
 }

@@ -70,6 +70,10 @@ final class SettlingPhase {
         }
 
         checkSettledRing();
+        if (ring.operations().stream().anyMatch(operation -> operation.endedAt().equals(Optional.of(ring.now())))) {
+            // The pending compactions count in every period that lasts until now, but are no part of the operation.
+            ring.runFor(Duration.ofNanos(1));
+        }
         parts.sampler.finishCompactions();
         return Optional.empty();
     }

@@ -188,6 +188,7 @@ final class Statements {
                 response.errorKind(),
                 /* content= */ Optional.empty(),
                 /* staleness= */ Optional.empty(),
+                /* canMissData= */ false,
                 /* standsFor= */ 0);
     }
 

@@ -48,8 +48,9 @@ final class StepDispatcher {
         }
         if (step.action() instanceof ClientStep.Move move) {
             parts.history.workloads().stream()
-                    .filter(running -> move.appliesTo(running.workload()))
-                    .forEach(running -> running.moveTo(move.datacenter()));
+                    .filter(running -> move.appliesTo(running.workload().name()))
+                    .forEach(running -> running.move(move.from(), move.datacenter()));
+            ring.traffic().moveClients(table -> move.appliesTo(table.toString()), move.from(), move.datacenter());
         }
         if (step.action() instanceof ClientStep client) {
             return parts.stepClient.start(client);

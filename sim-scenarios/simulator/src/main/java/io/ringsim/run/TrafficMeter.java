@@ -1,22 +1,22 @@
 package io.ringsim.run;
 
-import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.data.Amounts;
+import io.ringsim.hardware.NodeResource;
 import io.ringsim.history.RunLog;
 import io.ringsim.metric.DeclaredRequests;
 import io.ringsim.metric.Period;
 import io.ringsim.process.RunningRing;
-import io.ringsim.resource.Capacity;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.fault.MessageFault;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
 import io.ringsim.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -24,16 +24,11 @@ import java.util.stream.Collectors;
 /** Measures the declared traffic of all tables, whenever the ring or its load has changed. It does not change the run. Not thread-safe. */
 final class TrafficMeter {
 
-    /** The number of sampled requests for all tables together. Their p99 has a standard error of about 5 %. */
-    private static final int SAMPLE_SIZE = 4_000;
-
-    private static final int SAMPLE_SIZE_MIN = 1_000;
-
     /**
-     * The factor by which the sample grows if an expectation depends on rare outcomes. That applies to a bound on p99.9
-     * or on the maximum, and to any bound in a scenario that loses messages.
+     * The utilization by requests above which real requests may time out before the queues of declared traffic grow.
+     * With speculative retries, simulated reads have done so from 72 %.
      */
-    private static final int FAR_TAIL_FACTOR = 10;
+    private static final double BUSY_UTILIZATION = 0.7;
 
     /**
      * The delay of the measurement after a change. Gossip spreads a change in many steps, and one measurement covers
@@ -54,6 +49,9 @@ final class TrafficMeter {
     /** One flow for the reads and one for the writes of each table, if their rate is not zero. */
     private final List<TrafficOutcomes> flows = new ArrayList<>();
 
+    /** The warning about the highest utilization so far, if that is above {@link #BUSY_UTILIZATION}. */
+    private Optional<Warning> busyWarning = Optional.empty();
+
     private long measurementDueNanos;
     private Duration lastLoggedAt = Duration.ZERO;
     private Duration logInterval = FIRST_INTERVAL;
@@ -63,7 +61,7 @@ final class TrafficMeter {
         this.log = log;
         var timeout = scenario.clientTimeout();
         this.conditions = () -> RequestConditions.of(ring, drivers, faults.linkFaults(timeout));
-        addFlows(needsFarTail(scenario) ? FAR_TAIL_FACTOR : 1, timeout);
+        addFlows(drivers, timeout);
 
         if (!flows.isEmpty()) {
             ring.traffic().observe(this::onLoadChanged);
@@ -73,39 +71,50 @@ final class TrafficMeter {
         }
     }
 
-    /** Adds the reads and the writes of each table. They share the sample in proportion to their peak rates. */
-    private void addFlows(int tailFactor, Duration clientTimeout) {
-        var tables = ring.design().tables();
-        double totalRate = tables.stream()
-                .mapToDouble(table -> table.traffic().reads().peak()
-                        + table.traffic().writes().peak())
-                .sum();
-        for (var table : tables) {
+    private void addFlows(Workloads drivers, Duration clientTimeout) {
+        for (var table : ring.design().tables()) {
             for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
                 var rate = type.isWrite()
                         ? table.traffic().writes()
                         : table.traffic().reads();
                 if (rate.peak() > 0) {
-                    int size = Math.max(SAMPLE_SIZE_MIN, (int) (SAMPLE_SIZE * rate.peak() / totalRate)) * tailFactor;
-                    flows.add(new TrafficOutcomes(ring, table, type, rate, size, clientTimeout));
+                    flows.add(new TrafficOutcomes(ring, drivers, table, type, rate, clientTimeout));
                 }
             }
         }
-    }
-
-    private static boolean needsFarTail(Scenario scenario) {
-        boolean losesMessages = scenario.timeline().stream()
-                .anyMatch(
-                        step -> step.action() instanceof MessageFault fault && fault.kind() == MessageFault.Kind.LOSS);
-        return scenario.expect().stream()
-                .anyMatch(expectation -> expectation instanceof MetricThreshold threshold
-                        && (losesMessages || threshold.isFarTailLatency()));
     }
 
     /** Returns all declared requests so far. */
     DeclaredRequests requests() {
         return new DeclaredRequests(
                 flows.stream().map(TrafficOutcomes::series).toList(), Period.fromStart(ring.now()), any -> true);
+    }
+
+    /** Returns the warnings about the errors that real requests could have, but that the declared traffic does not count. */
+    List<Warning> warnings() {
+        var warnings = new ArrayList<Warning>();
+        busyWarning.ifPresent(warnings::add);
+        requests()
+                .describeUnchecked()
+                .ifPresent(text -> warnings.add(Warning.of(WarningKind.UNCHECKED_ERRORS, text, /* remedy= */ "")));
+        return warnings;
+    }
+
+    private void recordUtilization() {
+        for (var node : ring.nodes()) {
+            for (var resource : NodeResource.values()) {
+                double utilization = node.queueDelay(resource).utilization();
+                if (utilization > busyWarning.map(Warning::severity).orElse(BUSY_UTILIZATION)) {
+                    var message = "requests ask for " + Amounts.percentage(utilization) + " of the " + resource.label()
+                            + " of " + node.id() + " at "
+                            + Amounts.duration(Duration.ofMillis(ring.now().toMillis()))
+                            + ", but declared requests fail only once a queue exceeds the timeout";
+                    var remedy = "check the hardware in model, and measure with a workload";
+                    busyWarning = Optional.of(Warning.of(WarningKind.HIGH_UTILIZATION, message, remedy, node.id())
+                            .withSeverity(utilization));
+                }
+            }
+        }
     }
 
     /** Schedules a measurement after the given nanoseconds, unless one is already due by then. */
@@ -119,13 +128,11 @@ final class TrafficMeter {
 
     private void measure() {
         if (ring.traffic().isActive()) {
+            recordUtilization();
             var currentConditions = conditions.get();
-            var linkUtilization = new HashMap<Capacity, Double>();
-            // The flows share the links, so all of them must add their load before any of them computes its latencies.
-            flows.forEach(flow -> flow.prepare(currentConditions, linkUtilization));
             boolean hasChanged = false;
             for (var flow : flows) {
-                hasChanged |= flow.maybeUpdate(linkUtilization);
+                hasChanged |= flow.maybeUpdate(currentConditions);
             }
             boolean hasLongInterval = logInterval.compareTo(FIRST_INTERVAL) > 0;
             if (hasChanged && hasLongInterval && ring.now().minus(lastLoggedAt).toSeconds() > 0) {
@@ -138,7 +145,7 @@ final class TrafficMeter {
     private void onLoadChanged() {
         measure();
         if (!ring.traffic().isActive()) {
-            flows.forEach(flow -> flow.series().outcomes().put(ring.now(), Collections.emptyMap()));
+            flows.forEach(flow -> flow.series().outcomes().put(ring.now(), DeclaredRequests.Outcomes.NONE));
             logRequests();
         }
     }
@@ -158,7 +165,7 @@ final class TrafficMeter {
     private void logRequests() {
         var period = new Period(lastLoggedAt, ring.now());
         lastLoggedAt = ring.now();
-        var byTable = requests().inPeriods(List.of(period)).coarseRequests().stream()
+        var byTable = requests().inPeriods(List.of(period)).weightedRequests().stream()
                 .collect(Collectors.groupingBy(MeasuredRequest::workload, TreeMap::new, Collectors.toList()));
         byTable.values().forEach(requests -> log.onEvent(ring.now(), new Clients.Counted(period.length(), requests)));
     }

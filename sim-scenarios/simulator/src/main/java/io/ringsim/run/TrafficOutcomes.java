@@ -1,20 +1,21 @@
 package io.ringsim.run;
 
+import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.metric.DeclaredRequests;
-import io.ringsim.metric.LatencyHistogram;
-import io.ringsim.process.RunningNode;
+import io.ringsim.process.MissingData;
 import io.ringsim.process.RunningRing;
-import io.ringsim.resource.Capacity;
+import io.ringsim.process.TrafficRouter;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.fault.Verb;
 import io.ringsim.setup.RequestRate;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Workloads;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,255 +24,234 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the outcomes of one table's declared reads or writes. {@link FailureShares} computes the shares of the
- * requests that are certain to fail, and a {@link RequestSample} yields the latencies of the others. Both are
- * recomputed only if their inputs have changed.
- *
- * <p>A measurement has two passes, because the traffic of all tables shares the links. {@link #prepare} first adds the
- * load of each table to the links, and {@link #maybeUpdate} then computes the outcomes under the total load. Times are
- * nanoseconds. Not thread-safe.
+ * Records the outcomes of one table's declared reads or writes. This class finds the replicas that cannot respond within
+ * the timeout, and {@link FailureShares} computes the shares of the requests that therefore fail. If the network can
+ * make further requests time out, the outcomes are marked as unchecked. Times are nanoseconds. Not thread-safe.
  */
 final class TrafficOutcomes {
-    private static final double NANOS_PER_SECOND = 1e9;
+    /**
+     * The state of the ring and of its queues that decides the outcomes.
+     *
+     * @param timeoutNanos the shortest request timeout of a serving node
+     */
+    private record State(
+            TrafficRouter router,
+            RequestConditions conditions,
+            MissingData missingData,
+            Map<NodeId, ReplicaDelay> delays,
+            long timeoutNanos) {
+        ReplicaDelay delayOf(NodeId node) {
+            return Objects.requireNonNull(delays.get(node));
+        }
+    }
+
+    /** A request to a replica, or its response. */
+    private record Message(NodeId from, NodeId to, Verb verb) {}
 
     private final RunningRing ring;
+    private final Workloads drivers;
     private final RingDesign.Table table;
     private final RequestType type;
-    private final int sampleSize;
     private final Duration clientTimeout;
     private final DeclaredRequests.Series series;
-    /** The delays of the nodes from which the latest outcomes were computed. */
-    private final Map<NodeId, ReplicaDelay> delays = new HashMap<>();
 
-    /** The sampled requests, or null if no node can coordinate them. */
-    private @Nullable RequestSample sample;
+    /** The state from which the latest outcomes were computed. */
+    private @Nullable State measuredState;
 
     /** The inputs from which {@link #shares} was computed. */
     private @Nullable FailureShares sharesInputs;
 
     private Map<FailureShares.Outcome, Double> shares = Collections.emptyMap();
 
-    /** The utilization of the bandwidth limits from which the latest outcomes were computed. */
-    private Map<Capacity, Double> lastLinkUtilization = Collections.emptyMap();
-
-    /** The shortest request timeout of a serving node. */
-    private long timeoutNanos;
+    /** Whether a link could ever make a replica miss writes, although its coordinator marked it UP. */
+    private boolean mayLoseWrites;
 
     TrafficOutcomes(
             RunningRing ring,
+            Workloads drivers,
             RingDesign.Table table,
             RequestType type,
             RequestRate rate,
-            int sampleSize,
             Duration clientTimeout) {
         this.ring = ring;
+        this.drivers = drivers;
         this.table = table;
         this.type = type;
-        this.sampleSize = sampleSize;
         this.clientTimeout = clientTimeout;
         this.series = new DeclaredRequests.Series(rate, new TreeMap<>());
-        series.outcomes().put(Duration.ZERO, Collections.emptyMap());
+        series.outcomes().put(Duration.ZERO, DeclaredRequests.Outcomes.NONE);
     }
 
     DeclaredRequests.Series series() {
         return series;
     }
 
-    /** Brings the sample up to date, and adds this traffic to the utilization of the bandwidth limits. */
-    void prepare(RequestConditions conditions, Map<Capacity, Double> linkUtilization) {
+    /** Records the outcomes from now on, unless they are the same as before. Returns whether it did. */
+    boolean maybeUpdate(RequestConditions conditions) {
+        var outcomes = new LinkedHashMap<MeasuredRequest, Double>();
+        boolean isUnchecked = false;
         var router = ring.traffic().routerOf(table.id()).orElse(null);
-        if (router == null || conditions.coordinators().keySet().stream().noneMatch(router::canCoordinate)) {
-            sample = null;
-            return;
-        }
-        if (sample == null || !sample.wasDrawnFor(router, conditions)) {
-            sample = new RequestSample(
-                    ring, router, conditions, type.isWrite(), table.traffic().rowBytes(), sampleSize, sample);
-            delays.clear();
-        }
-        double requestsPerNanosecond = series.rate().at(ring.now()) / NANOS_PER_SECOND;
-        sample.linkNanos()
-                .forEach((limit, nanos) -> linkUtilization.merge(limit, nanos * requestsPerNanosecond, Double::sum));
-    }
-
-    /** Records the outcomes from now on, unless they are about the same as before. Returns whether it did. */
-    boolean maybeUpdate(Map<Capacity, Double> linkUtilization) {
-        var outcomes = new LinkedHashMap<MeasuredRequest, LatencyHistogram>();
-        var currentSample = sample;
-        if (currentSample == null) {
-            for (var node : ring.nodes()) {
-                getOrAddHistogram(outcomes, node.location().datacenter(), MeasuredRequest.NO_COORDINATOR)
-                        .add(/* nanos= */ 0, 1.0 / ring.nodes().size());
-            }
-        } else if (refreshDelays() || !lastLinkUtilization.equals(linkUtilization)) {
-            lastLinkUtilization = linkUtilization;
-            measure(currentSample, outcomes);
+        if (router == null) {
+            var clientShares = ring.traffic().clientsOf(table).shares(/* connected= */ Collections.emptySet());
+            clientShares.forEach((datacenter, share) -> outcomes.put(
+                    kindOf(FailureShares.Outcome.failure(datacenter, MeasuredRequest.NO_COORDINATOR)), share));
         } else {
+            var state = readState(router, conditions);
+            if (state.equals(measuredState)) {
+                return false;
+            }
+            measuredState = state;
+            isUnchecked = updateShares(state);
+            shares.forEach((outcome, share) -> outcomes.put(kindOf(outcome), share));
+        }
+
+        var latest = new DeclaredRequests.Outcomes(outcomes, isUnchecked, mayLoseWrites);
+        if (latest.equals(series.outcomes().lastEntry().getValue())) {
             return false;
         }
         // The first update comes a nanosecond after the start. Truncating the time makes it replace the empty entry at
         // time zero.
-        series.outcomes().put(ring.now().truncatedTo(ChronoUnit.MICROS), outcomes);
+        series.outcomes().put(ring.now().truncatedTo(ChronoUnit.MICROS), latest);
         return true;
     }
 
-    /** Reads the nodes' queues and the shortest of their timeouts. Returns whether they have changed. */
-    private boolean refreshDelays() {
-        var latestDelays = new LinkedHashMap<NodeId, ReplicaDelay>();
-        long shortestTimeout = Long.MAX_VALUE;
-        boolean hasChanged = false;
+    private State readState(TrafficRouter router, RequestConditions conditions) {
+        var delays = new LinkedHashMap<NodeId, ReplicaDelay>();
+        long timeoutNanos = Long.MAX_VALUE;
         for (var node : ring.nodes()) {
-            var delay = type.isWrite()
-                    ? ReplicaDelay.ofWrite(node)
-                    : ReplicaDelay.ofRead(
-                            node, table.traffic().rowBytes(), ring.traffic().sstablesPerRead(table.id(), node.id()));
-            latestDelays.put(node.id(), delay);
-            hasChanged |= !delays.containsKey(node.id()) || !delay.isCloseTo(delayOf(node.id()), timeoutNanos);
-            var settings = node.tuningAt(ring.now()).requests();
+            int rowBytes = table.traffic().rowBytes();
+            delays.put(node.id(), type.isWrite() ? ReplicaDelay.ofWrite(node) : ReplicaDelay.ofRead(node, rowBytes));
             if (node.isServing()) {
-                var nodeTimeout = type.isWrite() ? settings.writeRequestTimeout() : settings.readRequestTimeout();
-                shortestTimeout = Math.min(shortestTimeout, nodeTimeout.toNanos());
+                var settings = node.tuningAt(ring.now()).requests();
+                var timeout = type.isWrite() ? settings.writeRequestTimeout() : settings.readRequestTimeout();
+                timeoutNanos = Math.min(timeoutNanos, timeout.toNanos());
             }
         }
-        hasChanged |= shortestTimeout != timeoutNanos;
-        timeoutNanos = shortestTimeout;
-        if (hasChanged) {
-            delays.putAll(latestDelays);
-        }
-        return hasChanged;
+        return new State(router, conditions, drivers.missingData(table.id()), delays, timeoutNanos);
     }
 
-    private ReplicaDelay delayOf(NodeId node) {
-        return Objects.requireNonNull(delays.get(node));
-    }
-
-    private void measure(RequestSample currentSample, Map<MeasuredRequest, LatencyHistogram> outcomes) {
-        var estimator = new LatencyEstimator(
-                ring.settings().requests().routing(), type.isWrite(), this::delayOf, lastLinkUtilization, timeoutNanos);
-        var groups = groupCoordinators(currentSample, estimator.speculates());
-        updateShares(currentSample, groups);
-
-        for (var entry : shares.entrySet()) {
-            FailureShares.Outcome outcome = entry.getKey();
-            double share = entry.getValue();
-            var requests = sampledRequestsOf(outcome, currentSample, groups);
-            if (requests.isEmpty()) {
-                getOrAddHistogram(outcomes, outcome.datacenter(), outcome.error())
-                        .add(/* nanos= */ 0, share);
-            } else {
-                var successes = getOrAddHistogram(outcomes, outcome.datacenter(), FailureShares.NO_ERROR);
-                var timeouts = getOrAddHistogram(outcomes, outcome.datacenter(), FailureShares.TIMEOUT);
-                estimator.addLatencies(
-                        requests, currentSample.conditions(), share / requests.size(), successes, timeouts);
+    /** Groups the coordinators, and computes the shares. Returns whether further requests may time out. */
+    private boolean updateShares(State state) {
+        var conditions = state.conditions;
+        var suspects = possiblyLateReplicas(state);
+        boolean speculates = speculatesWithin(state.timeoutNanos);
+        boolean isUnchecked = false;
+        var groups = new LinkedHashMap<FailureShares.Group, NavigableSet<NodeId>>();
+        for (var node : conditions.coordinators().keySet()) {
+            if (!state.router.canCoordinate(node)) {
+                continue;
             }
+            var down = conditions.markedDownBy(node);
+            var late = new TreeSet<NodeId>();
+            for (var replica : suspects) {
+                boolean isRemote = !datacenterOf(replica).equals(datacenterOf(node));
+                if (type.isWrite() && !mayLoseWrites && !down.contains(replica)) {
+                    mayLoseWrites = mayTimeOut(node, replica, state);
+                }
+                if (minResponseNanos(node, replica, state) > state.timeoutNanos) {
+                    late.add(replica);
+                } else if (!isUnchecked && !(table.traffic().level().isLocal() && isRemote)) {
+                    isUnchecked = mayTimeOut(node, replica, state);
+                }
+            }
+            late.removeAll(down);
+            // A speculative retry makes up for a replica that is stopped or stalled, but not for one that is
+            // overloaded: the other replicas might have no capacity for so many retries.
+            var indispensable = new TreeSet<>(late);
+            indispensable.removeIf(
+                    replica -> speculates && !state.delayOf(replica).isOverloaded());
+            boolean isPaused = conditions.pausedNanos(node) > clientTimeout.toNanos();
+            var group = new FailureShares.Group(ring.node(node).location(), down, late, indispensable, isPaused);
+            groups.computeIfAbsent(group, any -> new TreeSet<>()).add(node);
         }
-        outcomes.values().removeIf(latencies -> latencies.total() == 0);
-    }
 
-    private void updateShares(RequestSample currentSample, Map<NodeId, FailureShares.Group> groups) {
-        var coordinatorsByGroup = new LinkedHashMap<FailureShares.Group, NavigableSet<NodeId>>();
-        groups.forEach((node, group) -> coordinatorsByGroup
-                .computeIfAbsent(group, any -> new TreeSet<>())
-                .add(node));
-        var latestInputs = new FailureShares(currentSample.router(), type.isWrite(), coordinatorsByGroup);
+        var latestInputs = new FailureShares(state.router, type.isWrite(), groups, state.missingData);
         if (!latestInputs.equals(sharesInputs)) {
             sharesInputs = latestInputs;
             shares = latestInputs.compute();
         }
+        return isUnchecked;
     }
 
-    /** Returns the sampled requests that have the given outcome. Returns none for an error, whose latency is fixed. */
-    private static List<RequestSample.Request> sampledRequestsOf(
-            FailureShares.Outcome outcome, RequestSample currentSample, Map<NodeId, FailureShares.Group> groups) {
-        if (!outcome.error().isEmpty()) {
-            return List.of();
-        }
-        var requests = new ArrayList<RequestSample.Request>();
-        for (var request : currentSample.requests()) {
-            var group = Objects.requireNonNull(groups.get(request.coordinator()));
-            if (group.location().datacenter().equals(outcome.datacenter())
-                    && group.errorOf(request.targets()).isEmpty()) {
-                requests.add(request);
-            }
-        }
-        return requests;
-    }
-
-    /** Returns the group of each coordinator. */
-    private Map<NodeId, FailureShares.Group> groupCoordinators(RequestSample currentSample, boolean speculates) {
-        var conditions = currentSample.conditions();
-        var suspects = possiblyLateReplicas(conditions);
-        var groups = new LinkedHashMap<NodeId, FailureShares.Group>();
-        conditions.coordinators().forEach((node, downReplicas) -> {
-            var lateReplicas = suspects.stream()
-                    .filter(replica -> !downReplicas.contains(replica)
-                            && minResponseNanos(node, replica, conditions) > timeoutNanos)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            var indispensable = new TreeSet<>(lateReplicas);
-            indispensable.removeIf(replica -> speculates && !delayOf(replica).isOverloaded());
-            boolean isPaused = conditions.pausedNanos(node) > clientTimeout.toNanos();
-            groups.put(
-                    node,
-                    new FailureShares.Group(
-                            ring.node(node).location(), downReplicas, lateReplicas, indispensable, isPaused));
-        });
-        groups.keySet().removeIf(Predicate.not(currentSample.router()::canCoordinate));
-        return groups;
+    /** Returns whether the policy sends a speculative retry before a request times out. */
+    private boolean speculatesWithin(long timeoutNanos) {
+        var readRouting = ring.settings().requests().routing();
+        var delay = readRouting.speculativeRetry().delay(percentile -> Duration.ZERO);
+        return readRouting.speculation() != ReadRouting.Speculation.NONE
+                && delay.isPresent()
+                && delay.get().toNanos() < timeoutNanos;
     }
 
     /** Returns the nodes that may miss the timeout. Ruling out the others avoids testing every pair of nodes. */
-    private List<NodeId> possiblyLateReplicas(RequestConditions conditions) {
-        var suspects =
-                new ArrayList<>(ring.nodes().stream().map(RunningNode::id).toList());
-        boolean isSameForAllCoordinators = conditions.faults().stream().allMatch(fault -> fault.blockedNanos() == 0)
-                && suspects.stream().allMatch(node -> delayOf(node).minNetworkNanos() == 0);
+    private List<NodeId> possiblyLateReplicas(State state) {
+        var suspects = new ArrayList<>(state.delays.keySet());
+        boolean isSameForAllCoordinators = state.conditions.faults().isEmpty()
+                && !ring.network().hasLimits()
+                && 2 * ring.network().maxLatencyNanos() <= state.timeoutNanos
+                && state.delays.values().stream().allMatch(delay -> delay.networkNanos() == 0);
         if (isSameForAllCoordinators) {
-            suspects.removeIf(node -> minResponseNanos(node, node, conditions) <= timeoutNanos);
+            suspects.removeIf(node -> minResponseNanos(node, node, state) <= state.timeoutNanos);
         }
         return suspects;
     }
 
-    /** Returns the time that a replica needs for its response in the best case, in which all random draws are 0. */
-    private long minResponseNanos(NodeId coordinator, NodeId replica, RequestConditions conditions) {
-        long networkNanos = coordinator.equals(replica)
-                ? 0
-                : delayOf(coordinator).minNetworkNanos() + delayOf(replica).minNetworkNanos();
-        return conditions.blockedNanos(coordinator, replica)
-                + networkNanos
-                + delayOf(replica).minServiceNanos();
-    }
-
-    private Duration latencyOfError(String error) {
-        if (error.equals(FailureShares.TIMEOUT)) {
-            return Duration.ofNanos(timeoutNanos);
+    /** Returns the time that a replica needs for its response in the best case. */
+    private long minResponseNanos(NodeId coordinator, NodeId replica, State state) {
+        long nanos = state.conditions.blockedNanos(coordinator, replica)
+                + state.delayOf(replica).serviceNanos();
+        for (var message : messages(coordinator, replica)) {
+            nanos += state.delayOf(message.from).networkNanos()
+                    + state.conditions.delayNanos(message.from, message.to, message.verb);
         }
-        return error.equals(MeasuredRequest.CLIENT_TIMEOUT) ? clientTimeout : Duration.ZERO;
+        return nanos;
     }
 
-    /**
-     * Returns the histogram of an outcome, and adds it to the map if it is new. The key of the histogram is a request
-     * that represents all requests with that outcome.
-     */
-    private LatencyHistogram getOrAddHistogram(
-            Map<MeasuredRequest, LatencyHistogram> outcomes, String datacenter, String error) {
-        var latency = latencyOfError(error);
-        var kind = new MeasuredRequest(
+    /** Returns whether the loss, the latency or a bandwidth limit of a link can make a response miss the timeout. */
+    private boolean mayTimeOut(NodeId coordinator, NodeId replica, State state) {
+        double maxNanos = 0;
+        for (var message : messages(coordinator, replica)) {
+            boolean isLimited =
+                    !ring.network().limitsOn(message.from, message.to).isEmpty();
+            if (isLimited || state.conditions.losesMessages(message.from, message.to, message.verb)) {
+                return true;
+            }
+            maxNanos += ring.network().maxLatencyNanos(message.from, message.to)
+                    + state.conditions.delayNanos(message.from, message.to, message.verb);
+        }
+        return maxNanos > state.timeoutNanos;
+    }
+
+    private String datacenterOf(NodeId node) {
+        return ring.node(node).location().datacenter();
+    }
+
+    /** Returns the request to a replica and its response; none if the coordinator is that replica. */
+    private List<Message> messages(NodeId coordinator, NodeId replica) {
+        if (coordinator.equals(replica)) {
+            return List.of();
+        }
+        return List.of(
+                new Message(coordinator, replica, type.isWrite() ? Verb.MUTATION : Verb.READ),
+                new Message(replica, coordinator, type.isWrite() ? Verb.MUTATION_RSP : Verb.READ_RSP));
+    }
+
+    /** Returns the request that represents all requests with an outcome. */
+    private MeasuredRequest kindOf(FailureShares.Outcome outcome) {
+        return new MeasuredRequest(
                 table.id().toString(),
                 type,
                 table.traffic().level(),
-                datacenter,
+                outcome.datacenter(),
                 /* arrival= */ Duration.ZERO,
-                /* ended= */ latency,
+                /* ended= */ Duration.ZERO,
                 /* retries= */ 0,
-                error,
+                outcome.error(),
                 /* content= */ Optional.empty(),
                 /* staleness= */ Optional.empty(),
+                outcome.canMissData(),
                 /* standsFor= */ 1);
-        return outcomes.computeIfAbsent(kind, any -> new LatencyHistogram());
     }
 }

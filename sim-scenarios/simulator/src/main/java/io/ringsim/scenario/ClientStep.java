@@ -3,7 +3,6 @@ package io.ringsim.scenario;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import io.ringsim.workload.Workload;
 import io.ringsim.yaml.InlineYaml;
 import java.util.List;
 import java.util.Optional;
@@ -48,9 +47,11 @@ public sealed interface ClientStep extends Step.Action {
     /**
      * Makes clients send their next requests to the nodes of a datacenter.
      *
-     * @param workload the name of the workload that moves, or empty for all
+     * @param workload the name of the workload, or of the table whose declared traffic moves; empty for all
+     * @param from the datacenter whose clients move, or empty for all
+     * @param datacenter the new datacenter, or empty for an even split among the others that have replicas
      */
-    record Move(Optional<String> workload, String datacenter) implements ClientStep {
+    record Move(Optional<String> workload, Optional<String> from, Optional<String> datacenter) implements ClientStep {
         public static final String NAME = "move-clients";
 
         @Override
@@ -61,12 +62,13 @@ public sealed interface ClientStep extends Step.Action {
         @Override
         public void write(InlineYaml step) {
             workload.ifPresent(name -> step.text("workload", name));
-            step.text("dc", datacenter);
+            from.ifPresent(name -> step.text("from", name));
+            datacenter.ifPresent(name -> step.text("dc", name));
         }
 
-        /** Returns whether this step moves the clients of the workload. */
-        public boolean appliesTo(Workload candidate) {
-            return workload.map(candidate.name()::equals).orElse(true);
+        /** Returns whether this step moves the clients of a workload or table. */
+        public boolean appliesTo(String name) {
+            return workload.map(name::equals).orElse(true);
         }
     }
 

@@ -61,6 +61,11 @@ public interface Expectation {
         return false;
     }
 
+    /** Returns why the run cannot decide this expectation, whatever {@link #evaluate} finds; empty if it can. */
+    default Optional<String> uncheckedReason(Observations run) {
+        return Optional.empty();
+    }
+
     /** Returns whether this expectation cannot be judged from a sample of the requests. */
     default boolean needsEveryRequest() {
         return false;

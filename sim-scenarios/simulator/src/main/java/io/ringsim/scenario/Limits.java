@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param virtual the virtual time at which the run ends without a verdict
  * @param events the number of events after which the run ends without a verdict
- * @param after the most time that is added after the timeline to measure declared traffic; it does not count against {@code virtual}
+ * @param after the most time that is added after the timeline to measure declared traffic and latencies; it does not count against {@code virtual}
  */
 public record Limits(Duration virtual, long events, Duration after) {
     public static final Limits DEFAULTS = new Limits(Duration.ofDays(30), 500_000_000, Duration.ofHours(1));

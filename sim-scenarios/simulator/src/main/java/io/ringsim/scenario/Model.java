@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrides the exceptions from the CPU, disk and network settings; a later one takes precedence
  * @param scheduling the order in which the actors run that are ready at the same instant
  * @param shortcuts the shortcuts that a run may take
+ * @param statedKeys the hardware keys that the scenario file sets
  */
 @Value.Builder
 @CopyStyle
@@ -48,8 +49,27 @@ public record Model(
         ModelPlugins plugins,
         List<ModelOverride> overrides,
         SchedulingPolicy scheduling,
-        Set<Shortcut> shortcuts)
+        Set<Shortcut> shortcuts,
+        StatedKeys statedKeys)
         implements WithModel {
+    /**
+     * The names of some keys, such as {@code disk.read}. They distinguish a default from an equal value that a user has
+     * set. They affect only messages, so all instances are equal, and a model equals its written form, which has every key.
+     */
+    public record StatedKeys(List<String> names) {
+        public static final StatedKeys NONE = new StatedKeys(List.of());
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof StatedKeys;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
     /**
      * The network between the nodes.
      *
@@ -156,6 +176,7 @@ public record Model(
                 ModelPlugins.NONE,
                 List.of(),
                 SchedulingPolicy.SEEDED,
-                EnumSet.allOf(Shortcut.class));
+                EnumSet.allOf(Shortcut.class),
+                StatedKeys.NONE);
     }
 }

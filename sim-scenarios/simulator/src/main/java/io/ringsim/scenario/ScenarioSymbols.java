@@ -54,7 +54,6 @@ public final class ScenarioSymbols {
     private List<String> systemKeyspaceNames = List.of();
 
     private @Nullable Model model;
-    private @Nullable Model modelWithExplicitCapacities;
 
     private boolean hasClients;
     private List<Workload> workloads = List.of();
@@ -264,18 +263,9 @@ public final class ScenarioSymbols {
         return Objects.requireNonNull(model);
     }
 
-    /** Records a copy of the model in which each disk capacity that the file does not state is {@link Model.Disk#UNKNOWN}. */
-    public void setExplicitDiskCapacities(Model modelWithExplicitCapacities) {
-        this.modelWithExplicitCapacities = modelWithExplicitCapacities;
-    }
-
     /** Returns whether the file states the capacity of the node's disk. */
     public boolean hasDiskCapacity(NodeId node, Location location) {
-        if (modelWithExplicitCapacities == null) {
-            return false;
-        }
-        Model.Disk disk = modelWithExplicitCapacities.forNode(node, location).disk();
-        return disk.capacityOf(node) != Model.Disk.UNKNOWN;
+        return model != null && model.forNode(node, location).disk().capacityOf(node) != Model.Disk.UNKNOWN;
     }
 
     // workloads: and metrics:

@@ -1,17 +1,20 @@
 package io.ringsim.setup;
 
 import io.ringsim.client.ConsistencyLevel;
+import java.util.Optional;
 
 /**
  * The background traffic of a size-only table. It occupies CPUs, disks and network interfaces, but sends no messages.
- * Keys and coordinators are uniformly distributed. Immutable and thread-safe.
+ * Keys are uniformly distributed, and so are the coordinators within a datacenter. Immutable and thread-safe.
  *
  * @param reads the rate of client reads in the whole ring
  * @param writes the rate of client writes in the whole ring; each adds a new row
  * @param rowBytes the bytes that a request reads or writes
  * @param level the consistency level of all requests
+ * @param datacenter the datacenter of the clients; empty for an even split among those that have replicas at the start
  */
-public record TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level) {
+public record TableTraffic(
+        RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level, Optional<String> datacenter) {
     /** No requests, with the defaults of a scenario file: rows of 1 KiB, and LOCAL_QUORUM. */
     public static final TableTraffic NONE =
             new TableTraffic(/* reads= */ 0, /* writes= */ 0, /* rowBytes= */ 1 << 10, ConsistencyLevel.LOCAL_QUORUM);
@@ -26,6 +29,15 @@ public record TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, 
             throw new IllegalArgumentException(
                     "invalid background traffic: rows of " + rowBytes + " bytes at " + level);
         }
+    }
+
+    /**
+     * Creates traffic whose clients have no stated datacenter.
+     *
+     * @throws IllegalArgumentException if the row is empty, or the level is serial or ANY
+     */
+    public TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level) {
+        this(reads, writes, rowBytes, level, Optional.empty());
     }
 
     /**

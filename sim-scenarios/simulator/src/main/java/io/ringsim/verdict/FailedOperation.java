@@ -83,8 +83,9 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
      * Returns the step or key that the scenario needs; empty if the cause has no general remedy.
      *
      * @param repairRestores whether a repair restores a corrupt replica, which in Cassandra it does not
+     * @param hasDiskFullFault whether the run has injected the fault {@code disk-full}
      */
-    public Optional<String> remedy(boolean repairRestores) {
+    public Optional<String> remedy(boolean repairRestores, boolean hasDiskFullFault) {
         var culprit = failure.nodes().isEmpty() ? node : failure.nodes().get(0);
         var orRetry = attempts > 1 ? "" : ", or retry: 30s to it";
         var retry = attempts > 1 ? "" : ", and give the step retry: 30s";
@@ -97,7 +98,10 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
                                 : "replace " + culprit + " first, with { fault: crash } and { do: replace }";
                     case NO_HEALTHY_REPLICA -> "keep more replicas up and free of bit-rot, or raise replication_factor";
                     case MISSING_DATA -> "add " + repair + " after the step";
-                    case DISK_FULL -> "raise model.disk.capacity or end the fault" + retry;
+                    case DISK_FULL ->
+                        hasDiskFullFault
+                                ? "end the fault disk-full (for, heal)" + retry
+                                : "free some space, or use larger disks (model.disk.capacity)";
                     case DISK_FAILED, CORRUPT_TRANSFER, STALLED, UNREACHABLE, METADATA_REJECTED ->
                         "end the fault (for, restart_after, heal)" + retry;
                     case NODE_DOWN -> "bring " + culprit + " back (restart_after, for) or replace it" + retry;

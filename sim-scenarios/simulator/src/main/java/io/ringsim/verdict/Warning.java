@@ -59,6 +59,17 @@ public record Warning(
                 });
     }
 
+    /** Returns a note that the first line of a report has after any verdict; empty for most warnings. */
+    public Optional<String> caveat() {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case HIGH_UTILIZATION -> "above 70% utilization, real requests may time out sooner";
+                    case INCOMPLETE_READS -> message;
+                    case UNCHECKED_ERRORS -> "the errors of declared traffic were not checked";
+                    default -> null;
+                });
+    }
+
     public Warning withPrefix(String prefix) {
         return withMessage(prefix + message);
     }

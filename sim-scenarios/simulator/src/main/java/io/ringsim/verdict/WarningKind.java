@@ -6,6 +6,8 @@ public enum WarningKind {
     LOST_WRITES(Origin.DATA),
     /** The severity is the number of acknowledged writes that only a minority of the replicas has. */
     MINORITY_WRITES(Origin.DATA),
+    /** Reads reached only replicas that lacked data. The severity is the number of these reads. */
+    INCOMPLETE_READS(Origin.OUTAGE),
     MISSING_DATA(Origin.CHANGE),
     /** A replica lacks background writes for which no hints exist. The severity is their bytes. */
     MISSED_WRITES(Origin.OUTAGE),
@@ -24,6 +26,12 @@ public enum WarningKind {
     COMPACTION_SPACE(Origin.CHANGE),
     /** The severity is the demand as a share of the capacity. */
     OVERLOAD(Origin.LOAD),
+    /** Requests used more than 70 % of a resource under declared traffic. The severity is the highest utilization. */
+    HIGH_UTILIZATION(Origin.LOAD),
+    /** The network could make declared requests time out, and those errors are not counted. */
+    UNCHECKED_ERRORS(Origin.OUTAGE),
+    /** An overload or a failure depends on hardware that the scenario does not describe. */
+    DEFAULT_HARDWARE(Origin.LOAD),
     LOW_AVAILABILITY(Origin.CHANGE),
     UNSAFE_MOVEMENT(Origin.CHANGE),
     TOO_FEW_REPLICAS(Origin.CHANGE),
@@ -36,6 +44,8 @@ public enum WarningKind {
     UNCERTAIN_INPUT(Origin.SETUP),
     /** The subject is the name of the fault. */
     UNMATCHED_FAULT(Origin.SETUP),
+    /** The ring has several datacenters, and the scenario does not say where some clients are. */
+    ASSUMED_CLIENTS(Origin.SETUP),
     IDLE_PLUGIN(Origin.SETUP),
     IDLE_VARIATION(Origin.SETUP),
     BALANCED_TOKENS(Origin.SETUP);

@@ -51,15 +51,18 @@ final class ClientSession {
     }
 
     /**
-     * Draws a random order of the connected nodes for one new request, and returns a function that maps the request's
+     * Draws a random order of a client's coordinators for one new request, and returns a function that maps the request's
      * routing key to its first route. The route is empty if no node is connected.
      *
      * <p>The function draws no further random numbers. A caller can therefore look up the coordinator of a key, take a
      * write timestamp from that node's clock, and then route the write to the same node.
      */
-    Function<Optional<Key>, Optional<Route>> newRouter() {
-        var connectedNodes = connectedNodes(
-                isForFinalReads ? Optional.empty() : setup.running().datacenter());
+    Function<Optional<Key>, Optional<Route>> newRouter(int client) {
+        var datacenters = setup.running().datacenters();
+        var localNodes =
+                connectedNodes(isForFinalReads ? Optional.empty() : Optional.of(datacenters.datacenterOf(client)));
+        boolean failsOver = localNodes.isEmpty() && datacenters.mayFailOver();
+        var connectedNodes = failsOver ? connectedNodes(Optional.empty()) : localNodes;
         if (connectedNodes.isEmpty()) {
             return key -> Optional.empty();
         }

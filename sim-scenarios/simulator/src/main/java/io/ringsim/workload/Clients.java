@@ -56,8 +56,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             Duration timeOrigin) {
 
         /** Returns the datacenter under which a request is counted. */
-        String datacenterOf(Optional<Contact> coordinator) {
-            return coordinator.map(Contact::datacenter).or(running::datacenter).orElse("none");
+        String datacenterOf(int client, Optional<Contact> coordinator) {
+            return coordinator
+                    .map(Contact::datacenter)
+                    .orElseGet(() -> running.datacenters().datacenterOf(client));
         }
     }
 
@@ -185,7 +187,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         if (isInFinalReads() || workload.rate().peak() == 0) {
             return ArrivalSchedule.closedLoop(/* pauseSeconds= */ 0, random, now());
         }
-        double intervalSeconds = workload.clients() / workload.rate().peak();
+        int divisor = setup.running().datacenters().rateDivisor(client, workload.clients());
+        double intervalSeconds = divisor / workload.rate().peak();
         return new ArrivalSchedule(workload.arrivals(), workload.rate(), intervalSeconds, random, now());
     }
 

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
  * A client request from its arrival to its final outcome, with all its retries and pages. All client metrics are
  * computed from these. Immutable.
  *
- * @param workload the name of the workload
- * @param datacenter the datacenter of the last coordinator, or else the workload's home datacenter, or else {@code none}
+ * @param workload the name of the workload, or {@code KEYSPACE.TABLE} for declared traffic
+ * @param datacenter the datacenter of the last coordinator, or else that of the client
  * @param arrival the virtual time at which the request was due, which may be before it was sent
  * @param ended the virtual time of the final outcome
  * @param retries the number of attempts after the first
@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  *     was sent; otherwise empty. A successful read with a {@code content} is stale if it returned an older value than
  *     a write or deletion that was acknowledged before the read was sent. Writes are ordered by when their clients
  *     issued them, whatever their timestamps and levels.
+ * @param canMissData whether this is a successful read of a range with data that all of the responding replicas lack
  * @param standsFor 0 for a request that was really sent. A positive number marks an estimate: a copy of a sampled
  *     request that represents this many requests that the sampling has left out.
  */
@@ -36,6 +37,7 @@ public record MeasuredRequest(
         String error,
         Optional<WorkloadRequest> content,
         Optional<Duration> staleness,
+        boolean canMissData,
         long standsFor) {
     /** The error of a request on which the client gave up before it had a response. */
     public static final String CLIENT_TIMEOUT = "client-timeout";
@@ -69,6 +71,7 @@ public record MeasuredRequest(
                 error,
                 content,
                 staleness,
+                canMissData,
                 requests);
     }
 
@@ -83,6 +86,14 @@ public record MeasuredRequest(
                 .filter(filter)
                 .mapToLong(MeasuredRequest::weight)
                 .sum();
+    }
+
+    /**
+     * {@return whether the request was sent, or is a copy of a sent one} Declared traffic has no latency. Its
+     * {@link #workload} is {@code KEYSPACE.TABLE}, and the name of a real workload cannot contain a dot.
+     */
+    public boolean hasLatency() {
+        return workload.indexOf('.') < 0;
     }
 
     /** {@return whether the request succeeded} */

@@ -45,8 +45,8 @@ final class RequestSampling {
      */
     private static final int SAMPLE_SIZE = 2_000;
 
-    /** Replaces {@link #SAMPLE_SIZE} while the ring has background traffic, which then provides the run's percentiles. */
-    private static final int SAMPLE_SIZE_WITH_TRAFFIC = 250;
+    /** Replaces {@link #SAMPLE_SIZE} under background traffic, where each request also simulates the queues before it. */
+    private static final int SAMPLE_SIZE_WITH_TRAFFIC = 1_000;
 
     private final RunningRing ring;
     private final Workload workload;

@@ -2,29 +2,37 @@ package io.ringsim.workload;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
  * The counts and latencies of a set of {@linkplain MeasuredRequest requests}. Latencies are in virtual time, include the
- * failed requests, and are zero for an empty set. Percentiles are exact, by the nearest-rank method. A sampled request
+ * failed requests, and are empty unless a request was sent: declared traffic has no latency.
+ * Percentiles are exact, by the nearest-rank method. A sampled request
  * counts with its {@linkplain MeasuredRequest#weight weight}. Immutable.
  *
  * @param count the number of requests; a request with its retries counts once
  * @param failed the number of requests whose last attempt failed
+ * @param unchecked the number of declared requests that may have failed or succeeded, because the network timed out
+ *     requests at random; the JSON omits the field if it is 0
  * @param retries the number of attempts after the first, over all requests
  */
 @API(status = API.Status.EXPERIMENTAL)
 @JsonPropertyOrder({
     "count",
     "failed",
+    "unchecked",
     "retries",
     "mean",
     "p50",
@@ -40,13 +48,17 @@ import org.apiguardian.api.API;
 public record RequestStats(
         long count,
         long failed,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long unchecked,
+
         long retries,
-        Duration mean,
-        Duration p50,
-        Duration p95,
-        Duration p99,
-        Duration p999,
-        Duration max) {
+        Optional<Duration> mean,
+        Optional<Duration> p50,
+        Optional<Duration> p95,
+        Optional<Duration> p99,
+        Optional<Duration> p999,
+        Optional<Duration> max) {
     /**
      * {@return the statistics of the requests that a filter accepts}
      *
@@ -54,20 +66,29 @@ public record RequestStats(
      */
     @API(status = API.Status.INTERNAL)
     public static RequestStats of(List<MeasuredRequest> requests, Predicate<MeasuredRequest> filter) {
+        return of(requests, filter, /* unchecked= */ 0);
+    }
+
+    /** {@return the statistics of the requests that a filter accepts, of which a given number have no known outcome} */
+    @API(status = API.Status.INTERNAL)
+    public static RequestStats of(List<MeasuredRequest> requests, Predicate<MeasuredRequest> filter, long unchecked) {
         var selected = requests.stream().filter(filter).toList();
         long count = 0;
         long failed = 0;
         long retries = 0;
+        for (var request : selected) {
+            count += request.weight();
+            failed += request.isSuccess() ? 0 : request.weight();
+            retries += request.weight() * request.retries();
+        }
+
+        var sent = selected.stream().filter(MeasuredRequest::hasLatency).toList();
         double totalNanos = 0;
-        var latencyNanos = new long[selected.size()];
+        var latencyNanos = new long[sent.size()];
         var extraWeights = new HashMap<Long, Long>();
         for (int i = 0; i < latencyNanos.length; i++) {
-            var request = selected.get(i);
-            long weight = request.weight();
-            latencyNanos[i] = request.latency().toNanos();
-            count += weight;
-            failed += request.isSuccess() ? 0 : weight;
-            retries += weight * request.retries();
+            long weight = sent.get(i).weight();
+            latencyNanos[i] = sent.get(i).latency().toNanos();
             totalNanos += (double) weight * latencyNanos[i];
             if (weight > 1) {
                 extraWeights.merge(latencyNanos[i], weight - 1, Long::sum);
@@ -78,8 +99,11 @@ public record RequestStats(
         return new RequestStats(
                 count,
                 failed,
+                Math.min(unchecked, count - failed),
                 retries,
-                Duration.ofNanos((long) (totalNanos / Math.max(1, count))),
+                sent.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Duration.ofNanos((long) (totalNanos / cumulativeWeights[sent.size() - 1]))),
                 percentile(latencyNanos, cumulativeWeights, 500),
                 percentile(latencyNanos, cumulativeWeights, 950),
                 percentile(latencyNanos, cumulativeWeights, 990),
@@ -103,19 +127,19 @@ public record RequestStats(
         return cumulativeWeights;
     }
 
-    private static Duration percentile(long[] sorted, long[] cumulativeWeights, long perMille) {
+    private static Optional<Duration> percentile(long[] sorted, long[] cumulativeWeights, long perMille) {
         if (sorted.length == 0) {
-            return Duration.ZERO;
+            return Optional.empty();
         }
         long rank = (cumulativeWeights[cumulativeWeights.length - 1] * perMille + 999) / 1000; // rounded up
         int index = Arrays.binarySearch(cumulativeWeights, rank);
-        return Duration.ofNanos(sorted[index >= 0 ? index : -index - 1]);
+        return Optional.of(Duration.ofNanos(sorted[index >= 0 ? index : -index - 1]));
     }
 
-    /** {@return the number of requests that succeeded} */
+    /** {@return the number of requests that are known to have succeeded} */
     @JsonProperty
     public long succeeded() {
-        return count - failed;
+        return count - failed - unchecked;
     }
 
     /** {@return the number of attempts, including retries} */
@@ -131,13 +155,13 @@ public record RequestStats(
 
     /** A second name of {@link #p50} in JSON results. */
     @JsonProperty
-    Duration median() {
+    Optional<Duration> median() {
         return p50;
     }
 
     /** A second name of {@link #max} in JSON results. */
     @JsonProperty
-    Duration longest() {
+    Optional<Duration> longest() {
         return max;
     }
 }

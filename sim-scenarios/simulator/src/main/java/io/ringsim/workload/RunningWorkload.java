@@ -3,8 +3,10 @@ package io.ringsim.workload;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.PartitionId;
+import io.ringsim.process.ClientDatacenters;
 import io.ringsim.process.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +46,7 @@ public final class RunningWorkload {
     /** The number of requests that have ended, without the final reads and the estimates. */
     private long completedCount;
 
-    private Optional<String> datacenter;
+    private ClientDatacenters datacenters;
     private RequestObserver observer = RequestObserver.NONE;
     private Consumer<Clients.Event> listener = event -> {};
     private @Nullable ActorRef<Clients.Command> actor;
@@ -61,7 +64,11 @@ public final class RunningWorkload {
         this.workload = workload;
         this.table = table;
         this.random = random;
-        this.datacenter = workload.datacenter();
+        boolean usesLocalLevel = Stream.of(RequestType.values())
+                .flatMap(type -> workload.levelsOf(type).stream())
+                .anyMatch(ConsistencyLevel::isLocal);
+        this.datacenters =
+                ClientDatacenters.initial(ring.design(), workload.table(), workload.datacenter(), usesLocalLevel);
     }
 
     /**
@@ -104,14 +111,29 @@ public final class RunningWorkload {
         return workloads.contacts(workload);
     }
 
-    /** Makes the clients send their next requests to the nodes of a datacenter. Open requests keep their coordinators. */
-    public void moveTo(String newDatacenter) {
-        datacenter = Optional.of(newDatacenter);
+    /** Moves clients as {@link ClientDatacenters#moved} does. Open requests keep their coordinators. */
+    public void move(Optional<String> from, Optional<String> to) {
+        datacenters = datacenters.moved(ring, workload.table(), from, to);
     }
 
-    /** Returns the datacenter whose nodes the clients use now; empty if they use all nodes. */
-    Optional<String> datacenter() {
-        return datacenter;
+    /** Returns the datacenters of the clients. Clients with fixed coordinators are where those nodes are. */
+    ClientDatacenters datacenters() {
+        var ofCoordinators = workload.policy().coordinators().stream()
+                .flatMap(node -> ring.find(node).stream())
+                .map(node -> node.location().datacenter())
+                .distinct()
+                .toList();
+        return ofCoordinators.isEmpty()
+                ? datacenters
+                : new ClientDatacenters(ofCoordinators, datacenters.mayFailOver());
+    }
+
+    /** Returns whether the range of a key has data that all of the replicas lack. */
+    boolean canMissData(int key, List<NodeId> replicas) {
+        return workloads
+                .missingData(table.table())
+                .rangesMissedBy(replicas)
+                .contains(table.keys().get(key).token());
     }
 
     /**

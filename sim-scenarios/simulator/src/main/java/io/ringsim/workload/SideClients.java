@@ -91,18 +91,19 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         this.clock = Clock.of(context.getSystem());
 
         for (int client = 1; client <= sideWorkload.clients(); client++) {
-            schedules.add(newSchedule(random.fork("arrivals " + client)));
+            schedules.add(newSchedule(client, random.fork("arrivals " + client)));
             timers.startSingleTimer(client, new Arrived(client), Duration.ZERO);
         }
     }
 
-    private ArrivalSchedule newSchedule(Randomness random) {
+    private ArrivalSchedule newSchedule(int client, Randomness random) {
         var workload = setup.workload();
         double rate = workload.rate().peak() * sideWorkload.share();
         if (rate == 0) {
             return ArrivalSchedule.closedLoop(CLOSED_LOOP_PAUSE_SECONDS, random, now());
         }
-        return new ArrivalSchedule(workload.arrivals(), workload.rate(), sideWorkload.clients() / rate, random, now());
+        int divisor = setup.running().datacenters().rateDivisor(client, sideWorkload.clients());
+        return new ArrivalSchedule(workload.arrivals(), workload.rate(), divisor / rate, random, now());
     }
 
     static Behavior<Command> create(Clients.Setup setup, SideWorkload sideWorkload, ActorRef<Clients.Command> parent) {
@@ -141,7 +142,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         while (schedule.isDue(now())) {
             var active = new ActiveRequest(client, sideWorkload.nextType(), schedule.take(), /* retries= */ 0);
             var deadline = active.arrival().plus(setup.workload().timeout());
-            var router = session.newRouter();
+            var router = session.newRouter(client);
             var key = sideWorkload.nextKey();
             var route = router.apply(Optional.of(key));
             if (deadline.compareTo(now()) <= 0) {
@@ -233,13 +234,14 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 setup.workload().name(),
                 active.type(),
                 SideWorkload.levelOf(active.type()),
-                setup.datacenterOf(coordinator),
+                setup.datacenterOf(active.client(), coordinator),
                 active.arrival(),
                 ended,
                 active.retries(),
                 error,
                 /* content= */ Optional.empty(),
                 /* staleness= */ Optional.empty(),
+                /* canMissData= */ false,
                 /* standsFor= */ 0);
         scheduleOf(active.client()).onCompleted(measured);
         parent.tell(new Clients.Completed(measured));

@@ -190,7 +190,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     private void startNextRequest() {
-        var router = session.newRouter();
+        var router = session.newRouter(setup.number());
         IntFunction<Duration> clockAhead =
                 key -> router.apply(Optional.of(table.keys().get(key)))
                         .map(route -> route.coordinator().clockAhead())
@@ -351,8 +351,8 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         if (retry.isPresent()) {
             sendAttempt(new ActiveRequest(request, active.arrival(), active.retries() + 1, active.failures()), retry);
         } else if (result.isSuccess()) {
-            var readStaleness = staleness.measure(sentRequest.attempts().get(0), result);
-            complete(active, Optional.of(sentRequest.route().coordinator()), now(), /* error= */ "", readStaleness);
+            var success = Optional.of(sentRequest.attempts().get(0).withResult(now(), result));
+            complete(active, Optional.of(sentRequest.route().coordinator()), now(), /* error= */ "", success);
         } else {
             retryOrComplete(active, Optional.of(sentRequest.route().coordinator()), MeasuredRequest.errorOf(outcome));
         }
@@ -383,7 +383,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
 
     private Behavior<Command> onRetry(Retry retry) {
         var active = Objects.requireNonNull(pendingRetries.remove(retry.request()));
-        sendAttempt(active, session.newRouter().apply(table.routingKey(active.request())));
+        sendAttempt(active, session.newRouter(setup.number()).apply(table.routingKey(active.request())));
         return startDueRequests();
     }
 
@@ -392,22 +392,31 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
             Optional<Contact> coordinator,
             Duration ended,
             String error,
-            Optional<Duration> readStaleness) {
+            Optional<Attempt> success) {
         var request = active.request();
         var measured = new MeasuredRequest(
                 workload.name(),
                 RequestType.of(request),
                 request.level(),
-                setup.shared().datacenterOf(coordinator),
+                setup.shared().datacenterOf(setup.number(), coordinator),
                 active.arrival(),
                 ended,
                 active.retries(),
                 error,
                 Optional.of(request),
-                readStaleness,
+                success.flatMap(attempt -> staleness.measure(attempt, attempt.result())),
+                success.filter(this::canMissData).isPresent(),
                 /* standsFor= */ 0);
         schedule.onCompleted(measured);
         setup.parent().tell(new Clients.Completed(measured));
+    }
+
+    private boolean canMissData(Attempt attempt) {
+        // A range read also gets responses from the replicas of other keys.
+        var replicas =
+                attempt.replicas().stream().filter(attempt::wasKnownReplica).toList();
+        return attempt.result() instanceof Attempt.Found
+                && setup.shared().running().canMissData(attempt.request().key(), replicas);
     }
 
     private Behavior<Command> onSampling(Sampling command) {

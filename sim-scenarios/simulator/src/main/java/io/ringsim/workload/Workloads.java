@@ -1,7 +1,9 @@
 package io.ringsim.workload;
 
+import io.ringsim.data.TableId;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.process.MissingData;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingObserver;
 import io.ringsim.process.RunningNode;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Connects clients to the nodes of a ring, as a driver does, and starts the workloads. Not thread-safe. */
@@ -34,13 +37,19 @@ public final class Workloads implements RingObserver {
 
     private final List<RunningWorkload> startedWorkloads = new ArrayList<>();
     private final RingViews views;
+    private final Function<TableId, MissingData> missingData;
     private final CqlTransport cqlTransport;
     private final Map<NodeId, CqlClient> connections = new HashMap<>();
 
     /** The time at which the latest pause of each node began. */
     private final SortedMap<NodeId, Duration> pauseStarts = new TreeMap<>();
 
-    public Workloads(RunningRing ring, RingViews views, UnaryOperator<Contact> viewAgeFilter) {
+    public Workloads(
+            RunningRing ring,
+            RingViews views,
+            UnaryOperator<Contact> viewAgeFilter,
+            Function<TableId, MissingData> missingData) {
+        this.missingData = missingData;
         this.viewAgeFilter = viewAgeFilter;
         this.ring = ring;
         this.views = views;
@@ -78,6 +87,11 @@ public final class Workloads implements RingObserver {
     private boolean hasNodeIn(String datacenter) {
         return ring.nodes().stream()
                 .anyMatch(node -> node.location().datacenter().equals(datacenter));
+    }
+
+    /** Returns the data of a table that its replicas lack now, and that reads can therefore miss. */
+    public MissingData missingData(TableId table) {
+        return missingData.apply(table);
     }
 
     void onStarted(RunningWorkload clients) {

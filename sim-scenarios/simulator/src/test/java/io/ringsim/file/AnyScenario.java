@@ -230,7 +230,8 @@ final class AnyScenario {
                 ModelPlugins.NONE,
                 List.of(),
                 random.nextBoolean() ? SchedulingPolicy.SEEDED : SchedulingPolicy.PRIORITIES,
-                EnumSet.complementOf(EnumSet.of(random.pick(List.of(Shortcut.values())))));
+                EnumSet.complementOf(EnumSet.of(random.pick(List.of(Shortcut.values())))),
+                Model.StatedKeys.NONE);
     }
 
     /** Gives each setting the first of some random values that it accepts with the profile. */

@@ -29,6 +29,7 @@ class RequestGroupTest {
                         fails.test(i) ? "unavailable" : "",
                         Optional.empty(),
                         Optional.empty(),
+                        false,
                         0))
                 .toList();
         return RequestGroup.of(requests, DeclaredRequests.NONE, List.of()).stream()

@@ -104,7 +104,7 @@ class BackgroundTrafficTest {
             model: { cpu: { cores: 1, per_request: 1ms }, network: { latency: 100us } }
             workload: { consistency: QUORUM, rate: %d/s, for: %ds, arrivals: poisson, mix: { writes: 100%% }, keys: { count: 200 }, equal_timestamps: 0%% }
             """.formatted(real, real == rate ? 45 : 300));
-        return (double) run.clients().orElseThrow().total().p99().toNanos();
+        return (double) run.clients().orElseThrow().total().p99().orElseThrow().toNanos();
     }
 
     @Tag("nightly")
@@ -192,8 +192,8 @@ class BackgroundTrafficTest {
         var slow = passing(BUSY, rest.formatted("1MiB/s", readSize));
         var fast = passing(BUSY, rest.formatted("128MiB/s", readSize));
 
-        assertThat(slow.clients().orElseThrow().total().mean())
-                .isGreaterThan(fast.clients().orElseThrow().total().mean());
+        assertThat(slow.clients().orElseThrow().total().mean().orElseThrow())
+                .isGreaterThan(fast.clients().orElseThrow().total().mean().orElseThrow());
     }
 
     private static BacklogSize backlog(RunResult run, NodeBacklog kind) {

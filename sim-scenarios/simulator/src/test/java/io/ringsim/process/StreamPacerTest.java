@@ -128,8 +128,10 @@ class StreamPacerTest {
         var chunks = run(scenario, false).clients().orElseThrow().reads();
         var steps = run(scenario, true).clients().orElseThrow().reads();
 
-        assertThat(seconds(steps.mean())).isCloseTo(seconds(chunks.mean()), withinPercentage(10));
-        assertThat(seconds(steps.p95())).isCloseTo(seconds(chunks.p95()), withinPercentage(15));
+        assertThat(seconds(steps.mean().orElseThrow()))
+                .isCloseTo(seconds(chunks.mean().orElseThrow()), withinPercentage(10));
+        assertThat(seconds(steps.p95().orElseThrow()))
+                .isCloseTo(seconds(chunks.p95().orElseThrow()), withinPercentage(15));
     }
 
     @Tag("full")

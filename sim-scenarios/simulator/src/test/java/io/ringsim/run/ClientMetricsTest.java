@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,7 +97,8 @@ class ClientMetricsTest {
         assertThat(stats.count()).isEqualTo(latencies.size());
         assertThat(stats.failed()).isEqualTo(failed);
         assertThat(Stream.of(500, 950, 990, 999, 1000)
-                        .map(rank -> latencies.get((int) Math.ceil(latencies.size() * (double) rank / 1000) - 1)))
+                        .map(rank -> latencies.get((int) Math.ceil(latencies.size() * (double) rank / 1000) - 1))
+                        .map(Optional::of))
                 .containsExactly(stats.p50(), stats.p95(), stats.p99(), stats.p999(), stats.max());
     }
 
@@ -109,7 +111,7 @@ class ClientMetricsTest {
         assertThat(clients.summary())
                 .startsWith("QUORUM failed for 1m30s, from 50s to 2m20s; LOCAL_QUORUM did not fail;");
         assertThat(clients.total().count()).isBetween(3590L, 3610L);
-        assertThat(clients.total().max()).isGreaterThan(Duration.ofSeconds(10));
+        assertThat(clients.total().max().orElseThrow()).isGreaterThan(Duration.ofSeconds(10));
         assertMatchesHistory(clients.total(), "");
         assertThat(clients.groups(Dimension.LEVEL))
                 .hasSize(2)
@@ -118,7 +120,7 @@ class ClientMetricsTest {
         var micros = new ArrayList<Long>();
         intervals.forEach(interval -> interval.latencyCounts()
                 .forEach((bound, count) -> micros.addAll(Collections.nCopies(count.intValue(), bound))));
-        long exact = clients.total().p95().toNanos() / 1000;
+        long exact = clients.total().p95().orElseThrow().toNanos() / 1000;
         assertThat(micros).hasSize((int) clients.total().count());
         assertThat(new Percentiles<>(micros).at(95)).isBetween(exact, exact + exact / 50);
     }
@@ -132,6 +134,7 @@ class ClientMetricsTest {
               closed: { dc: dc2, for: 10s, arrivals: closed }
             timeline: [{ at: 1s, fault: pause, node: n3, for: 8s }]
             expect: [{ p50: { min: 2s }, workload: poisson }, { p50: 500ms, workload: closed, window: 1m }]
+            limits: { after: 0s }
             """);
 
         var clients = pass(scenario);

@@ -11,9 +11,16 @@ import io.ringsim.history.Limit;
 import io.ringsim.history.PhaseRun;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.Verdict;
+import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Phase;
+import io.ringsim.report.CalibrationCaveat;
+import io.ringsim.report.DataTable;
+import io.ringsim.report.LoadTables;
+import io.ringsim.report.RunJson;
+import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import io.ringsim.workload.RequestStats;
@@ -38,6 +45,8 @@ class DeclaredTrafficTest {
     private static final String BUSY = "data_per_node: 10MiB, reads: 66k/s";
 
     private static final String LIGHT = "data_per_node: 10MiB, reads: 1k/s";
+
+    private static final String PROBE_TABLE = "keyspaces.ks.tables.probe={ rows: 10, row: 10B }";
 
     private static RunResult run(String table, String steps, String... settings) {
         var text = """
@@ -64,13 +73,13 @@ class DeclaredTrafficTest {
 
     @Test
     void aRingThatIsTooSmallAfterwardsFailsWithItsCause() {
-        var run = run(BUSY, LEAVE, "expect=[{ p99: 20ms }]");
+        var run = run(BUSY, LEAVE, "expect=[{ error_rate: 1% }]");
 
         assertThat(run.summary()).contains("after the change", "the CPU of n", "is overloaded");
         assertThat(phase(run, Phase.BEFORE).busiestResource().orElseThrow().peak())
                 .isCloseTo(0.825, withinPercentage(1));
         assertThat(phase(run, Phase.AFTER).busiestResource().orElseThrow().mean())
-                .isCloseTo(1.1 * 3 / 4, withinPercentage(3));
+                .isCloseTo(1.1, withinPercentage(3));
     }
 
     @Tag("full")
@@ -79,7 +88,7 @@ class DeclaredTrafficTest {
         var run = run(BUSY.replace("66k", "80.8k"), "", "expect=[{ error_rate: 1% }]");
 
         // At 101 %, the queue reaches the timeout after 500 s.
-        assertThat(run.summary()).contains("is overloaded (101.0%)");
+        assertThat(run.summary()).contains("is overloaded (demand 101.0%)");
         assertThat(run.clients().orElseThrow().summary()).contains("between 8m2");
     }
 
@@ -116,7 +125,7 @@ class DeclaredTrafficTest {
                 "{ at: " + time + ", fault: kill, node: n1, restart_after: 2m }",
                 "expect=[{ availability: 99% }]");
 
-        assertThat(metric(run, "cpu.peak_percent")).isGreaterThan(110);
+        assertThat(metric(run, "cpu.peak_percent")).isCloseTo(110, withinPercentage(0.1));
         assertThat(metric(run, "cpu.saturated_s")).isCloseTo(120, withinPercentage(3));
         assertThat(run.summary()).contains("during the change");
     }
@@ -143,35 +152,176 @@ class DeclaredTrafficTest {
     void aLongWaitDoesNotDiluteTheTimeAfterAStep() {
         var steps = "{ at: 1s, fault: crash, node: n1 }, { at: 1h, do: wait }";
 
-        assertThat(run(LIGHT, steps, "model.speculative_retry=NONE", "expect=[{ p99: 50ms }]")
+        assertThat(run(LIGHT, steps, "model.speculative_retry=NONE", "expect=[{ error_rate: 1% }]")
                         .reason())
                 .contains("from 1s to 2m");
     }
 
     @Test
     void aBoundThatNamesItsPeriodIgnoresThePhases() {
-        assertThat(run(BUSY, LEAVE, "expect=[{ p99: 20ms, before: decommission n4, workload: ks.t, type: read }]")
+        assertThat(run(BUSY, LEAVE, "expect=[{ error_rate: 1%, before: decommission n4, workload: ks.t, type: read }]")
                         .reason())
                 .isEmpty();
     }
 
     @Test
-    void aPauseBetweenTwoUpdatesDelaysRequests() {
+    void aPauseShorterThanTheTimeoutFailsNoRequest() {
         var run = run(
                 LIGHT + ", consistency: ALL", "{ at: 1200ms, fault: pause, node: n1, for: 500ms }", "limits.after=1s");
 
-        assertThat(phase(run, Phase.DURING).clients().p99().toMillis()).isBetween(490L, 520L);
         assertThat(metric(run, "clients.failed")).isZero();
+    }
+
+    @Test
+    void declaredTrafficHasNoLatency() {
+        var run = run(LIGHT, "{ at: 10s, do: wait }", "limits.after=0s");
+
+        assertThat(run.metrics()).containsKey("clients.error_rate_percent");
+        assertThat(run.metrics().keySet()).noneMatch(column -> column.endsWith("_ms"));
+        assertThat(RunJson.compact(run)).doesNotContain("\"p99\"");
+        assertThat(CalibrationCaveat.of(run)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "loss, message: READ",
-                "delay, latency: 3s",
-                "bandwidth, node: n1, rate: 10KiB/s",
-                "hold, between: [n1, n2]"
+                "expect=[{ p99: 10ms }]",
+                "expect=[{ mean_latency: 10ms }]",
+                "expect=[{ metric: clients.type.read.max, max: 10ms }]",
+                "timeline=[{ when: clients.p50 > 1ms, do: flush, node: n1 }]"
             })
+    void aLatencyWithoutAWorkloadIsAnInputError(String setting) {
+        assertThatThrownBy(() -> run(LIGHT, "", setting))
+                .isInstanceOf(BadInputException.class)
+                .hasMessageContainingAll("needs a workload", "cpu.peak");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "expect=[{ p99: 10ms, workload: ks.t }]",
+                "expect=[{ p99: 10ms, consistency: LOCAL_QUORUM }]",
+                "timeline=[{ when: clients.workload.ks.t.p99 > 1ms, do: flush, node: n1 }]"
+            })
+    void aLatencyOfOnlyDeclaredTrafficIsAnInputError(String setting) {
+        assertThatThrownBy(() -> run(LIGHT, "", PROBE_TABLE, "workload={ consistency: ONE }", setting))
+                .isInstanceOf(BadInputException.class)
+                .hasMessageContaining("selects only declared traffic");
+    }
+
+    @Tag("full")
+    @Test
+    void aWorkloadQueuesBehindDeclaredTrafficAfterTheChange() {
+        var run = run(BUSY, LEAVE, PROBE_TABLE, "workload={ rate: 2/s, for: 1s }", "expect=[{ p99: 1s }]");
+
+        assertThat(phase(run, Phase.BEFORE).clients().p99().orElseThrow()).isLessThan(Duration.ofMillis(100));
+        assertThat(phase(run, Phase.AFTER).clients().p99().orElseThrow()).isGreaterThan(Duration.ofSeconds(1));
+        assertThat(run.outcome()).isEqualTo(Verdict.FAILED);
+    }
+
+    @Test
+    void aLatencyBoundKeepsItsWorkloadRunningWithoutDeclaredTraffic() {
+        var run = run(
+                "rows: 10, row: 10B",
+                LEAVE,
+                "workloads={ bounded: { rate: 1/s, for: 1s }, other: { rate: 5/s, for: 1s } }",
+                "expect=[{ p99: 50ms, workload: bounded }]");
+
+        assertThat(phase(run, Phase.AFTER).clients().count()).isBetween(118L, 160L);
+        assertThat(metric(run, "clients.workload.other.throughput_per_s")).isCloseTo(5, withinPercentage(5));
+    }
+
+    /** The four nodes together serve 80,000 reads per second. */
+    @ParameterizedTest
+    @CsvSource({"55k, false", "57k, true"})
+    void aboveSeventyPercentTheFirstLineWarnsOfEarlierTimeouts(String rate, boolean warns) {
+        var run = run(BUSY.replace("66k", rate), "{ at: 5s, do: wait }", "limits.after=0s");
+
+        assertThat(run.outcome()).isEqualTo(Verdict.PASSED);
+        assertThat(run.summary().contains("may time out sooner")).isEqualTo(warns);
+    }
+
+    /** Each read at ALL needs three of the four nodes, so a fault of one node's links fails 13 of 16. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        loss, rate: 100%, between: [n1, all]   | 0.8125
+        delay, latency: 3s, between: [n1, all] | 0.8125
+        loss, message: READ                    | 1
+        delay, latency: 2s                     | 0
+        loss, message: MUTATION, rate: 30%     | 0
+        """)
+    void certainTimeoutsAreCounted(String fault, double share) {
+        var run = run(LIGHT + ", consistency: ALL", "{ at: 1s, fault: " + fault + ", for: 3s }", "limits.after=0s");
+
+        assertThat(phase(run, Phase.DURING).clients().errorRate()).isCloseTo(share, within(0.001));
+        assertThat(run.warnings()).extracting(Warning::kind).doesNotContain(WarningKind.UNCHECKED_ERRORS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "timeline=[{ at: 1s, fault: loss, rate: 30%, for: 5s }]",
+                "timeline=[{ at: 1s, fault: loss, message: READ, rate: 30%, for: 5s }]",
+                "timeline=[{ at: 1s, fault: delay, message: READ, latency: 4999ms, for: 5s }]",
+                "timeline=[{ at: 1s, fault: bandwidth, node: n1, rate: 500KiB/s, for: 5s }]",
+                "model.network.loss=1%",
+                "model.read_request_timeout=10ms"
+            })
+    void aBoundOnErrorsThatAreNotCountedIsNotChecked(String setting) {
+        var run = run(
+                LIGHT + ", row: 1KiB",
+                "{ at: 5s, do: wait }",
+                setting,
+                "limits.after=0s",
+                "expect=[{ failed_requests: 0 }, { availability: 99% }, { error_rate: { min: 1% } }]");
+
+        assertThat(run.outcome()).as(run.summary()).isEqualTo(Verdict.UNDECIDED);
+        assertThat(run.expectations()).allMatch(expectation -> expectation.status() == CheckResult.Status.SKIPPED);
+        assertThat(run.warnings()).extracting(Warning::kind).contains(WarningKind.UNCHECKED_ERRORS);
+        assertThat(run.metrics()).doesNotContainKey("clients.failed");
+    }
+
+    @Test
+    void uncheckedRequestsAreNeitherSuccessesNorZeroErrors() {
+        var run = run(LIGHT, "{ at: 1s, fault: loss, rate: 60%, for: 3s }", "limits.after=0s");
+        var clients = run.clients().orElseThrow();
+
+        assertThat(clients.total().unchecked()).isEqualTo(3000);
+        assertThat(clients.total().succeeded()).isEqualTo(clients.total().count() - 3000);
+        assertThat(phase(run, Phase.BEFORE).clients().unchecked()).isZero();
+        var table = LoadTables.clients(clients.total(), clients.groups());
+        assertThat(table.columns())
+                .filteredOn(column -> column.text().apply(table.rows().get(0)).equals("not checked"))
+                .map(DataTable.Column::heading)
+                .containsExactly("Failed", "Error rate");
+    }
+
+    @Test
+    void theTimeAfterAFaultWithoutAnEndHasARemedy() {
+        var run = run(
+                LIGHT,
+                "{ name: k, at: 1s, fault: kill, node: n1 }",
+                "limits.after=5s",
+                "expect=[{ error_rate: 1%, after: k }]");
+
+        assertThat(run.reason()).contains("with during");
+    }
+
+    @Test
+    void uncountedErrorsLeaveOtherPeriodsAndCertainFailuresDecided() {
+        var run = run(
+                LIGHT + ", consistency: ALL",
+                "{ name: down, at: 2s, fault: kill, node: n1, restart_after: 5s }, { at: 3s, fault: loss, rate: 1%, for: 2s }",
+                "limits.after=0s",
+                "expect=[{ failed_requests: 0, before: down }, { failed_requests: 0 }, { error_rate: 99.9% }]");
+
+        assertThat(run.expectations())
+                .extracting(RunResult.ExpectationRun::status)
+                .containsExactly(CheckResult.Status.PASSED, CheckResult.Status.FAILED, CheckResult.Status.SKIPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"loss, message: READ", "delay, latency: 3s", "hold, between: [n1, n2]"})
     void aFaultOfTheNetworkFailsDeclaredRequests(String fault) {
         var run = run(LIGHT + ", consistency: ALL", "{ at: 1s, fault: " + fault + ", for: 10s }", "limits.after=0s");
 
@@ -183,8 +333,8 @@ class DeclaredTrafficTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"99p, 74, 74", "99p, 89, 178", "NONE, 89, 89", "ALWAYS, 30, 60"})
-    void speculativeRetriesAreLoad(String policy, int rate, double percent) {
+    @CsvSource({"99p, 89, 89", "NONE, 89, 89", "ALWAYS, 30, 60", "ALWAYS, 89, 178"})
+    void onlyTheRetriesOfAlwaysAreLoad(String policy, int rate, double percent) {
         var run = run(
                 "data_per_node: 1MiB, consistency: ONE, reads: " + rate + "/s",
                 "",
@@ -246,9 +396,9 @@ class DeclaredTrafficTest {
         assertThat(run(
                                 "data_per_node: 10MiB, reads: ['hold(40k/s, 24h)', 'hold(160k/s, 1s)']",
                                 "",
-                                "expect=[{ p99: 20ms }]")
+                                "expect=[{ error_rate: 5% }]")
                         .summary())
-                .contains("5s at the end");
+                .contains("100% at the end");
     }
 
     @Tag("full")
@@ -339,16 +489,10 @@ class DeclaredTrafficTest {
                     .total();
         }
 
+        /** Speculative retries are off, because they let real reads time out below a utilization of 100 %. */
         boolean isSaturated(boolean isReal, double rate) {
-            // At ONE, the rate at which speculative retries overload the ring is random, so the majority of seeds
-            // decides.
-            var seeds = isReal && level.equals("ONE") ? List.of(42, 43, 44) : List.of(42);
-            long saturated = seeds.stream()
-                    .filter(seed -> run(isReal, rate, "{ at: 100s, do: wait }", "seed=" + seed)
-                                    .errorRate()
-                            > 0.01)
-                    .count();
-            return 2 * saturated > seeds.size();
+            var requests = run(isReal, rate, "{ at: 100s, do: wait }", "model.speculative_retry=NONE");
+            return requests.errorRate() > 0.01;
         }
     }
 
@@ -359,8 +503,8 @@ class DeclaredTrafficTest {
                 new SmallRing("5.0", 6, 1, "QUORUM", 50, "kill, node: [n1, n2], restart_after: 1m"),
                 new SmallRing(
                         "ringsim", 5, 16, "LOCAL_QUORUM", 20, "partition, between: [[n1, n2], [n3, n4, n5]], for: 1m"),
-                new SmallRing("ringsim", 4, 1, "QUORUM", 80, "loss, message: MUTATION, rate: 30%, for: 1m"),
-                new SmallRing("5.0", 4, 1, "ONE", 0, "loss, message: READ, rate: 70%, for: 1m"));
+                new SmallRing("ringsim", 4, 1, "QUORUM", 100, "loss, message: MUTATION, for: 1m"),
+                new SmallRing("5.0", 4, 1, "ONE", 0, "loss, message: READ, for: 1m"));
     }
 
     @Tag("full")

@@ -63,7 +63,7 @@ class MetricsTest {
     }
 
     private static String answer(RunResult run) {
-        assertThat(Answer.of(run)).hasSizeLessThan(10);
+        assertThat(Answer.of(run)).hasSizeLessThanOrEqualTo(10);
         return Answer.of(run).stream()
                 .map(line -> line.label() + (line.isWarning() ? "! " : ": ") + line.text())
                 .collect(Collectors.joining("\n"));
@@ -177,7 +177,7 @@ class MetricsTest {
             expect=[{ cpu.peak: 80%, type: read }]                | type selects client requests
             expect=[{ cpu.peak: 80%, window: 1ms }]               | at least 1s
             expect=[{ cpu.peak: 80%, balance: 2 }]                | separate expectations
-            expect=[{ p99: 5ms }]                                 | has no clients
+            expect=[{ error_rate: 5% }]                           | has no clients
             timeline=[{ when: "cpu.peek > 80%", do: wait }]       | did you mean cpu.peak?
             timeline=[{ when: "cpu.peak > 80ms", do: wait }]      | use a value such as 80%
             timeline=[{ when: "cpu.peak = 80%", do: wait }]       | not a valid comparison

@@ -167,7 +167,7 @@ class RecordedCostsTest {
 
     @ParameterizedTest
     @CsvSource({"''", "', reads: 100/s'"})
-    void readsOfTheNewNodeVisitMoreSSTablesUntilItHasCompacted(String traffic) {
+    void readsOfTheNewNodeVisitNoMoreSSTablesThanAtTheSource(String traffic) {
         var visited = new ArrayList<Double>();
         var scenario =
                 ScenarioReader.read(Source.of("join", """
@@ -194,8 +194,7 @@ class RecordedCostsTest {
             }
         });
 
-        assertThat(visited).startsWith(1.0).anyMatch(sstables -> sstables > 2);
-        assertThat(visited.get(150)).isEqualTo(1.0);
+        assertThat(visited).hasSizeGreaterThan(150).containsOnly(1.0);
     }
 
     @Test

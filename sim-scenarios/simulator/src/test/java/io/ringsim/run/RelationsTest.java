@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import static io.ringsim.run.DatacentersCase.atTheEnd;
 import static io.ringsim.run.RelationCase.FAILURES;
 import static io.ringsim.run.RelationCase.MIB;
 import static io.ringsim.run.RelationCase.OTHERS;
@@ -9,10 +10,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.Limit;
 import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
@@ -23,17 +27,20 @@ import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.Shortcut;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,7 +65,12 @@ class RelationsTest {
         LOADS(TOPOLOGY, RelationsTest::loadsReturnToOwnershipTimesData),
         LATER(ALL, ring -> changesNothing(ring, "timeline.0.at=2d")),
         IDLE_TABLE(ALL, ring -> changesNothing(ring, "keyspaces.ks.tables.idle={ data: 1MiB }")),
-        EXPECTATION(ALL, ring -> changesNothing(ring, "expect=[{ metric: cpu.peak, max: 1000%, window: 5s }]")),
+        EXPECTATION(
+                ALL,
+                ring -> changesNothing(
+                        ring,
+                        "expect=[{ metric: cpu.peak, max: 1000%, window: 5s }]",
+                        "model.cpu={ cores: 8, per_request: 200us }")),
         SHORTCUTS(ALL, RelationsTest::noShortcutChangesTheAnswer),
         PLAN(STREAMING, RelationsTest::aPlanAgreesWithTheRun),
         TWICE_THE_DATA(STREAMING, RelationsTest::twiceTheDataStreamsTwiceAsLong),
@@ -105,12 +117,8 @@ class RelationsTest {
         Relation.HOSTS.check(1016);
     }
 
-    /**
-     * Returns 300 seeds. Seed 87 is left out: its repair leaves compaction backlogs that overload the disks, and the overload
-     * slows the compactions. That feedback amplifies random delays, so both the peak and the failed requests vary.
-     */
     static IntStream seeds() {
-        return IntStream.rangeClosed(0, 300).filter(seed -> seed != 87);
+        return IntStream.rangeClosed(0, 300);
     }
 
     @Tag("nightly")
@@ -120,6 +128,109 @@ class RelationsTest {
     void theRelationsHoldInManyScenarios(int seed) {
         // Whole hosts are expensive, so they get few seeds.
         (seed < 295 ? Relation.values()[seed % Relation.HOSTS.ordinal()] : Relation.HOSTS).check(seed);
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    enum DatacentersRelation {
+        LOCAL_ERRORS(RelationsTest::onlyTheClientsOfADatacenterFailWithIt),
+        MOVED_CLIENTS(RelationsTest::movedClientsAreSplitAmongTheOtherDatacenters),
+        MEAN(RelationsTest::theMeanIsTheWorkOverTheMembers),
+        INCOMPLETE_READS(RelationsTest::readsMissDataOnlyIfAllTheirReplicasLackIt),
+        STREAMED_SSTABLES(RelationsTest::streamedSSTablesDoNotSlowReads);
+
+        private final Consumer<DatacentersCase> assertion;
+
+        DatacentersRelation(Consumer<DatacentersCase> assertion) {
+            this.assertion = assertion;
+        }
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @EnumSource
+    void eachRelationOfSeveralDatacentersHolds(DatacentersRelation relation) {
+        relation.assertion.accept(new DatacentersCase(1000 + relation.ordinal()));
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @EnumSource
+    void theRelationsOfSeveralDatacentersHoldInManyScenarios(DatacentersRelation relation) {
+        for (int seed = 0; seed < 10; seed++) {
+            relation.assertion.accept(new DatacentersCase(seed));
+        }
+    }
+
+    // Several datacenters
+
+    private static void onlyTheClientsOfADatacenterFailWithIt(DatacentersCase ring) {
+        double share = ring.meanOverKeys(replicas -> replicas.containsAll(List.of(1, 2)) ? 1 : 0);
+
+        ring.run(
+                RunListener.SILENT,
+                "data: 1GiB, " + ring.pick("reads", "writes") + ": 1k/s",
+                List.of("fault: " + ring.pick("kill", "crash") + ", node: [n1, n2]"),
+                atTheEnd("clients.error_rate", share / ring.datacenters, ""),
+                atTheEnd("clients.error_rate", share, ", dc: dc1"),
+                "{ failed_requests: 0, dc: dc2 }");
+    }
+
+    private static void movedClientsAreSplitAmongTheOtherDatacenters(DatacentersCase ring) {
+        ring.run(
+                RunListener.SILENT,
+                "data: 1GiB, reads: 1k/s, consistency: " + ring.pick("LOCAL_ONE", "LOCAL_QUORUM"),
+                List.of("do: move-clients, from: dc2", "fault: kill, node: dc2", "fault: kill, node: dc1"),
+                atTheEnd("clients.error_rate", 1.0 / (ring.datacenters - 1), ""));
+    }
+
+    private static void theMeanIsTheWorkOverTheMembers(DatacentersCase ring) {
+        boolean grows = ring.pick("grow", "shrink").equals("grow");
+        int members = ring.nodes + (grows ? 1 : -1);
+
+        // A read takes 200us on each of two replicas, which have 8 cores.
+        ring.run(
+                RunListener.SILENT,
+                "data: 10MiB, reads: 10k/s",
+                List.of(grows ? "do: bootstrap, node: n99, dc: dc1" : "do: decommission, node: n1"),
+                atTheEnd("cpu.mean", 10_000 * 2 * 200e-6 / 8 / members, ""));
+    }
+
+    private static void readsMissDataOnlyIfAllTheirReplicasLackIt(DatacentersCase ring) {
+        var steps = List.of(
+                "do: bootstrap, node: n99, dc: dc1, auto_bootstrap: false, tokens: " + ring.addTokens(99, true));
+        // Each replica of a key gets the same share of its reads.
+        double share = ring.meanOverKeys(replicas -> replicas.contains(99) ? 1.0 / DatacentersCase.FACTOR : 0);
+
+        var table = "data: 1GiB, reads: 10k/s, consistency: ";
+        ring.run(
+                RunListener.SILENT,
+                table + "LOCAL_ONE",
+                steps,
+                atTheEnd("clients.incomplete_rate", share / ring.datacenters, ""));
+        ring.run(RunListener.SILENT, table + "LOCAL_QUORUM", steps, "{ metric: clients.incomplete_reads, max: 0 }");
+    }
+
+    private static void streamedSSTablesDoNotSlowReads(DatacentersCase ring) {
+        var visited = new TreeSet<Double>();
+        var listener = new RunListener() {
+            @Override
+            public void onRing(RingInspector inspector) {
+                inspector
+                        .traffic()
+                        .observe(() -> inspector.nodes().forEach(node -> visited.add(node.sstablesPerRead())));
+            }
+        };
+
+        ring.run(
+                listener,
+                "data_per_node: 2GiB, reads: 10k/s, compaction: " + ring.pick("STCS", "LCS", "TWCS", "UCS"),
+                List.of(ring.pick(
+                        "do: bootstrap, node: n99, dc: dc1",
+                        "do: decommission, node: n1",
+                        "do: rebuild, node: n1, from: dc2")),
+                "{ failed_requests: 0 }");
+
+        assertThat(visited).as(ring.latest).containsExactly(1.0);
     }
 
     // Arithmetic
@@ -136,6 +247,48 @@ class RelationsTest {
             total += ring.gained(number(node));
         }
         assertClose("bytes moved", metric(run, "streamed_bytes"), total, ring.tolerance());
+    }
+
+    /** The busy dc1 must not hide the rise in dc2, and neither the hardware nor the client rate may change a ratio. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "writes: 2k/s | 8 | 1",
+                "reads: 2k/s, consistency: ALL | 1 | 1",
+                "writes: ['hold(1k/s, 20s)', 'hold(3k/s, 1s)'] | 8 | 3"
+            })
+    void theLoadRatioOfEachDatacenterIsThatOfItsLargestOwnership(String traffic, int cores, double rateGrowth) {
+        var text = """
+            ringsim: 1
+            ring: { datacenters: { dc1: { nodes: 3, num_tokens: 4 }, dc2: { nodes: 6, num_tokens: 4 } } }
+            keyspaces:
+              ks: { replication: { class: NetworkTopologyStrategy, dc1: 3, dc2: 2 }, tables: { t: { data: 1MiB, %s } } }
+            model: { cpu: { cores: %d } }
+            timeline: [{ at: 30s, do: decommission, node: dc2, count: 2 }]
+            """.formatted(traffic, cores);
+        var scenario = ScenarioReader.read(Source.of("ratio", text), Path.of("."), List.of(), new Problems());
+        var design = ScenarioRing.of(scenario, scenario.seed()).design();
+        double before = design.ring().ownership(design.replicationOf("ks")).entrySet().stream()
+                .filter(share ->
+                        design.ring().location(share.getKey()).datacenter().equals("dc2"))
+                .mapToDouble(share -> share.getValue())
+                .max()
+                .orElseThrow();
+
+        var run = new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
+
+        double after = run.nodes().stream()
+                .filter(node -> node.location().datacenter().equals("dc2"))
+                .mapToDouble(RunResult.NodeRun::owns)
+                .max()
+                .orElseThrow();
+        var load = run.load().orElseThrow();
+        assertThat(after / before).isGreaterThan(1.3);
+        assertThat(load.datacenters()).hasEntrySatisfying("dc1", dc1 -> assertClose("dc1", dc1.peak(), 1, 0.001));
+        assertThat(load.datacenters())
+                .hasEntrySatisfying("dc2", dc2 -> assertClose("dc2", dc2.end(), after / before, 0.001));
+        assertClose("highest", load.highest(), rateGrowth * after / before, 0.001);
     }
 
     private static void timeIsBytesOverTheThrottle(RelationCase ring) {
@@ -246,10 +399,10 @@ class RelationsTest {
 
     // Invariance
 
-    private static void changesNothing(RelationCase ring, String override) {
+    private static void changesNothing(RelationCase ring, String... overrides) {
         addOperationUnderReads(ring);
 
-        assertSameAnswer(ring.run(), ring.run(override), ring.tolerance());
+        assertSameAnswer(ring.run(), ring.run(overrides), ring.tolerance());
     }
 
     private static void noShortcutChangesTheAnswer(RelationCase ring) {
@@ -325,8 +478,9 @@ class RelationsTest {
         var run = ring.run(scarce);
 
         var limit = run.operations().get(0).limits().get(0);
-        var key = limit.setting().replaceAll("[, ].*", "");
-        assertThat(key).as(limit.describe()).isNotEmpty();
+        var key = limit.setting().isEmpty()
+                ? "model." + limit.kind().hardwareKeys().get(0)
+                : limit.setting().replaceAll("[, ].*", "");
         var remedy = switch (limit.kind()) {
             case RING_DELAY, JOIN_DELAYS, REPLACE_DELAY -> key + "=15s";
             case REWRITING_THREADS -> key + "=1ms";

@@ -65,6 +65,8 @@
   const clients = [{ millis: 5000, intervals: [[5000, 10, { timeout: 5 }, [1000, 1000, 1000, 9000]]] }];
   check('idle clients have no latency and a rate of zero', $series.clientCharts({ ...run, clients }, clients[0], paint).map(chart => chart.series[0].values),
     [[null, 9, 9, null], [0, 2, 2, 0], [0, 1, 1, 0]]);
+  const declared = [{ millis: 5000, intervals: [[5000, 10, {}, []]] }];
+  check('declared traffic has no latency chart', $series.clientCharts({ ...run, clients: declared }, declared[0], paint).map(chart => chart.title), ['Throughput']);
   const loaded = $series.clientCharts({ ...run, clients, bounds: [{ column: 'clients.p99_ms', values: [2] }, { column: 'clients.error_rate_percent', values: [1] }] }, clients[0], paint);
   check('a bound on the latency is a line', loaded[0].series.slice(4).map(one => one.values), [[2, 2, 2, 2]]);
   const disks = $disks.readDisks({ end: 10, bounds: [{ ofDiskSpace: true, column: 'disk_used.peak_percent', values: [90] }], disks: Array.from({ length: 20 }, (_, i) => [`n${i}`, 0, 200, [i + 1, 2, 4, 0, 0]]) });

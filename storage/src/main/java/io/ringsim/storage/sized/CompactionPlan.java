@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ final class CompactionPlan {
     private final List<SizedSSTable> settled = new ArrayList<>();
 
     /** The cached result of {@link #backlog()}. */
-    private SizedDisk.@Nullable Backlog backlog;
+    private @Nullable Long backlog;
 
     CompactionPlan(SizedTable table, TableLayout layout, RunningRewrites rewrites, WriteTimes unexpired) {
         this.rewrites = rewrites;
@@ -203,33 +204,13 @@ final class CompactionPlan {
         return new Rewrite(inputs, outputs, Origin.COMPACTED);
     }
 
-    /**
-     * Returns the size and the overlap of the SSTables that are being compacted or wait for a compaction. A flushed
-     * SSTable whose compaction is already running adds no overlap, because it is too short-lived to slow down reads.
-     */
-    SizedDisk.Backlog backlog() {
+    /** Returns the bytes of the SSTables that are being compacted or wait for a compaction. */
+    long backlog() {
         if (backlog == null) {
-            backlog = measureBacklog();
+            backlog = Stream.concat(running.stream(), buckets.stream().flatMap(List::stream))
+                    .mapToLong(SizedSSTable::bytes)
+                    .sum();
         }
         return backlog;
-    }
-
-    private SizedDisk.Backlog measureBacklog() {
-        long bytes = 0;
-        double width = 0;
-        for (var sstable : running) {
-            bytes += sstable.bytes();
-            width += sstable.origin() == Origin.STREAMED ? tokenWidth(sstable) : 0;
-        }
-        for (var sstable : buckets.stream().flatMap(List::stream).toList()) {
-            bytes += sstable.bytes();
-            width += isNew(sstable) ? tokenWidth(sstable) : 0;
-        }
-        double overlap = width == 0 ? 0 : width / table.coverage().width().doubleValue();
-        return new SizedDisk.Backlog(bytes, overlap);
-    }
-
-    private static double tokenWidth(SizedSSTable sstable) {
-        return sstable.data().coverage().width().doubleValue();
     }
 }

@@ -12,8 +12,9 @@ import java.util.Optional;
 /**
  * A forecast of the peak disk use in a ring. The peak depends on the sizes of the initial SSTables, which are often
  * unknown. The forecast therefore replays each disk's {@link DiskJournal} under every variant of the {@link
- * TableLayout}, and reports the range of the peaks. Reading the forecast does not change the simulation. Not
- * thread-safe.
+ * TableLayout}, and reports the range of the peaks. Under strategies other than STCS, the replays omit the copies of
+ * rewrites, and the top of the range adds an upper bound for them. Reading the forecast does not change the simulation.
+ * Not thread-safe.
  */
 public final class DiskForecast {
     /** The number of disks that are replayed: those that are most likely to reach the peak. */
@@ -45,22 +46,23 @@ public final class DiskForecast {
     }
 
     /**
-     * The peaks of the variants.
+     * The peaks of the variants, among the disks whose tables of unknown SSTable sizes have changed. Another disk may be
+     * fuller. Compactions never exceed the capacity, so an end above the capacity means that an operation lacks space.
      *
      * @param low the lowest peak of any variant
-     * @param high the highest peak of any variant
+     * @param high the highest peak of any variant, with the largest copies under TWCS, LCS and UCS
      * @param required the highest required space of any variant
      * @param expected the level that is compared with limits: the median peak or, if that is higher, the required space
      */
     public record Range(Level low, Level high, Level required, Level expected) {}
 
     /**
-     * A closed interval of the simulation's clock, in nanoseconds. An interval that extends into the future includes
-     * the projected usage of the compactions that have yet to finish.
+     * An interval of the simulation's clock, in nanoseconds. A peak at its first instant belongs to the previous interval.
+     * An interval that extends into the future includes the projected usage of the compactions that have yet to finish.
      */
     public record Interval(long from, long until) {
         public boolean contains(long nanos) {
-            return from <= nanos && nanos <= until;
+            return from < nanos && nanos <= until;
         }
     }
 
@@ -90,7 +92,7 @@ public final class DiskForecast {
         cachedRanges.clear();
     }
 
-    /** Returns the range of the peak, or empty if no table with an uncertain layout has changed. */
+    /** Returns the range of the peak, or empty if no table with unknown SSTable sizes has changed. */
     public Optional<Range> range(List<Interval> intervals, Measure measure) {
         return range(intervals, measure, Optional.empty());
     }
@@ -162,11 +164,14 @@ public final class DiskForecast {
         var candidates = selectJournals(intervals, order, node);
         var peaks = new ArrayList<Level>();
         var required = new ArrayList<Level>();
+        var highs = new ArrayList<Level>();
         for (int variant = 0; variant < TableLayout.VARIANTS; variant++) {
             var levels = new ArrayList<Level>();
             for (var journal : candidates) {
                 for (var interval : intervals) {
-                    levels.addAll(levelsDuring(interval, journal.levels(variant)));
+                    var during = levelsDuring(interval, journal.levels(variant));
+                    levels.addAll(during);
+                    during.stream().map(journal::withAssumedCopies).max(order).ifPresent(highs::add);
                 }
             }
             if (levels.isEmpty()) {
@@ -180,7 +185,7 @@ public final class DiskForecast {
         peaks.sort(order);
         var highestRequired = Collections.max(required, order);
         var expected = Collections.max(List.of(peaks.get(peaks.size() / 2), highestRequired), order);
-        return Optional.of(new Range(peaks.get(0), peaks.get(peaks.size() - 1), highestRequired, expected));
+        return Optional.of(new Range(peaks.get(0), Collections.max(highs, order), highestRequired, expected));
     }
 
     /** Returns the levels within the interval, preceded by the level that is in effect at the start of the interval. */

@@ -10,6 +10,8 @@ import io.ringsim.storage.table.SizeTiered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -142,6 +144,11 @@ final class DiskJournal {
 
     private long highestDataBytes;
 
+    /** The bound for the copies of the tables with assumed SSTable sizes, from each time in nanoseconds on. */
+    private final NavigableMap<Long, DiskUsage> assumedCopies = new TreeMap<>();
+
+    private long highestAssumedBytes;
+
     /** The time at which the disk was retired. */
     private long endNanos = Long.MAX_VALUE;
 
@@ -171,6 +178,21 @@ final class DiskJournal {
         highestDataBytes = Math.max(highestDataBytes, dataBytes);
     }
 
+    void setAssumedCopies(long nanos, DiskUsage bound) {
+        assumedCopies.put(nanos, bound);
+        highestAssumedBytes = Math.max(highestAssumedBytes, bound.bytes());
+    }
+
+    /** Returns a replayed level, plus the largest copies that the tables with assumed SSTable sizes can have then. */
+    Level withAssumedCopies(Level level) {
+        var copies = Objects.requireNonNull(assumedCopies.floorEntry(level.nanos()));
+        return new Level(
+                node,
+                capacity,
+                level.nanos(),
+                level.usage().plus(copies.getValue()).limitCompactionTo(capacity));
+    }
+
     NodeId node() {
         return node;
     }
@@ -183,9 +205,9 @@ final class DiskJournal {
         endNanos = Math.min(endNanos, nanos);
     }
 
-    /** Returns whether the variants can differ, and the disk is still in use at a time. */
+    /** Returns whether the SSTable sizes can matter, and the disk is still in use at a time. */
     boolean isRelevantAt(long nanos) {
-        return changedBytes > 0 && nanos <= endNanos;
+        return (changedBytes > 0 || highestAssumedBytes > 0) && nanos <= endNanos;
     }
 
     /**
@@ -193,7 +215,8 @@ final class DiskJournal {
      * changed data completes a size tier, so that a compaction copies several times as many bytes.
      */
     Level estimate() {
-        long compactionBytes = Math.min(highestDataBytes, SizeTiered.defaults().minThreshold() * changedBytes);
+        long copyBytes = SizeTiered.defaults().minThreshold() * changedBytes + highestAssumedBytes;
+        long compactionBytes = Math.min(highestDataBytes, copyBytes);
         return new Level(
                 node, capacity, /* nanos= */ 0, new DiskUsage(highestDataBytes, /* cleanup= */ 0, compactionBytes));
     }

@@ -43,6 +43,10 @@ public record DiskUsage(long data, long cleanup, long compaction, long incoming,
                 snapshots + other.snapshots);
     }
 
+    DiskUsage minusCopiesOf(DiskUsage part) {
+        return plus(new DiskUsage(/* data= */ 0, -part.cleanup, -part.compaction));
+    }
+
     public DiskUsage max(DiskUsage other) {
         return other.bytes() > bytes() ? other : this;
     }

@@ -27,7 +27,4 @@ public interface RewritePacer {
     default long startSlice(long bytes, int threads, StorageSettings settings) {
         return DiskQueue.nanosFor(bytes, settings.cleanupBytesPerSecond());
     }
-
-    /** Called when the {@linkplain SizedDisk#backlog backlog} of a table has changed. */
-    default void onBacklogChanged() {}
 }

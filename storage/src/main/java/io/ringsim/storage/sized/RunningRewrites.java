@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 /** The rewrites that the compaction threads of a node are running. They share the throttle, and so advance equally. */
 final class RunningRewrites {
     /** The default of {@code concurrent_compactors} with one data directory, and of {@code nodetool cleanup --jobs}. */
-    private static final int THREADS = 2;
+    static final int THREADS = 2;
 
     /** A rewrite, and the bytes that its thread has copied. */
     private record Running(Rewrite rewrite, long copied) {

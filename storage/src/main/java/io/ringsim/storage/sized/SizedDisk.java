@@ -51,17 +51,6 @@ import java.util.function.UnaryOperator;
  * <p>A <i>rewrite</i> is a compaction or a cleanup, and a <i>copy</i> is the unfinished output of a rewrite.
  */
 public final class SizedDisk {
-    /**
-     * The SSTables of a table that wait for compaction, or are being compacted.
-     *
-     * @param bytes the total size of these SSTables
-     * @param overlap the mean number of these SSTables that cover a token, counting only those that were never
-     *     compacted
-     */
-    public record Backlog(long bytes, double overlap) {
-        static final Backlog NONE = new Backlog(0, 0);
-    }
-
     /** Is notified when data arrives in the live tables by streaming, or is removed from them. */
     public interface Observer {
         /** Called after the files of a stream have become live. */
@@ -80,7 +69,7 @@ public final class SizedDisk {
     private final SizedFiles files;
     private final DiskJournal journal;
     private final DiskQueue queue;
-    private final Map<TableId, Backlog> backlogs = new HashMap<>();
+    private final Map<TableId, Long> backlogs = new HashMap<>();
     private final DiskPeaks peaks = new DiskPeaks();
     private final SetAsideData setAsideData = new SetAsideData();
 
@@ -278,11 +267,16 @@ public final class SizedDisk {
         runNextChangeTask();
     }
 
-    /** Adds an entry that repeats the change in each replay. Without an uncertain layout, nothing is replayed. */
+    /**
+     * Adds an entry that repeats the change in each replay, unless all SSTable sizes are known. For the tables with
+     * assumed sizes, the entry has the bound of their copies in place of the copies of this run.
+     */
     private void addToJournal(Change change) {
-        if (ring.hasUncertainTable()) {
+        if (ring.hasUnknownSizes()) {
             journaledBytes = usedWithoutUncertainCopies();
-            journal.add(clock.getAsLong(), change, certainUsageWith(files), usage().data(), settings);
+            var others = certainUsageWith(files).minusCopiesOf(files.usage(ring::hasAssumedSizes));
+            journal.add(clock.getAsLong(), change, others, usage().data(), settings);
+            journal.setAssumedCopies(clock.getAsLong(), files.largestAssumedCopies());
         }
     }
 
@@ -538,9 +532,9 @@ public final class SizedDisk {
         return before.bytes() - store().bytes();
     }
 
-    /** Returns the compaction that is left to do in a table, apart from that of its newest flushes. */
-    public Backlog backlog(TableId table) {
-        return backlogs.getOrDefault(table, Backlog.NONE);
+    /** Returns the bytes of a table that are being compacted or wait for a compaction, apart from its newest flushes. */
+    public long backlog(TableId table) {
+        return backlogs.getOrDefault(table, 0L);
     }
 
     /** Returns how many bytes of the table's background writes compactions have copied so far. */
@@ -548,10 +542,9 @@ public final class SizedDisk {
         return files.compactedWrites(table);
     }
 
-    /** Brings the backlogs up to date, and notifies the pacer. */
+    /** Brings the backlogs up to date. */
     void updateBacklogs() {
         store().tables().keySet().forEach(table -> backlogs.put(table, files.backlog(table)));
-        pacer.onBacklogChanged();
     }
 
     /**

@@ -9,6 +9,7 @@ import io.ringsim.storage.WriteTimes;
 import io.ringsim.storage.sized.SizedSSTable.Origin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -155,6 +156,25 @@ final class SizedFiles {
                 /* incoming= */ 0,
                 /* hints= */ 0,
                 snapshotBytes);
+    }
+
+    /**
+     * Returns an upper bound for the copies of the tables whose SSTable sizes are assumed. A cleanup rewrites one table
+     * at a time. Otherwise, each thread may be compacting any table that has changed.
+     */
+    DiskUsage largestAssumedCopies() {
+        var sizes = new ArrayList<Long>();
+        for (var table : store.tables().values()) {
+            if (ring.hasAssumedSizes(table.id()) && (isCleaning || changedTables.contains(table.id()))) {
+                long bytes = isCleaning ? bytesToClean(table.id()::equals) : table.bytes();
+                sizes.add(ring.layout(table.id()).largestCopy(bytes, table.bytes(), isCleaning));
+            }
+        }
+        long copyBytes = sizes.stream()
+                .sorted(Comparator.reverseOrder())
+                .limit(isCleaning ? 1 : RunningRewrites.THREADS)
+                .reduce(0L, Long::sum);
+        return new DiskUsage(/* data= */ 0, isCleaning ? copyBytes : 0, isCleaning ? 0 : copyBytes);
     }
 
     /** Returns the CPU time of the running rewrites: see {@link TableShape#rewriteCost}. */
@@ -411,8 +431,8 @@ final class SizedFiles {
         return compactedWrites.getOrDefault(table, 0L);
     }
 
-    SizedDisk.Backlog backlog(TableId table) {
-        return changedTables.contains(table) ? planOf(table).backlog() : SizedDisk.Backlog.NONE;
+    long backlog(TableId table) {
+        return changedTables.contains(table) ? planOf(table).backlog() : 0;
     }
 
     /** Adds at most {@link RunningRewrites#bytesUntilNextCompletion} bytes to the running copies. */

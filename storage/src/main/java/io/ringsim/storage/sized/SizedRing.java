@@ -64,8 +64,13 @@ public final class SizedRing {
         return uncertainTables.contains(table);
     }
 
-    boolean hasUncertainTable() {
-        return !uncertainTables.isEmpty();
+    boolean hasAssumedSizes(TableId table) {
+        return layouts.containsKey(table) && layout(table).hasAssumedSizes();
+    }
+
+    /** Returns whether the SSTable sizes of any table are uncertain or assumed. */
+    boolean hasUnknownSizes() {
+        return !uncertainTables.isEmpty() || layouts.values().stream().anyMatch(TableLayout::hasAssumedSizes);
     }
 
     public DiskForecast forecast() {

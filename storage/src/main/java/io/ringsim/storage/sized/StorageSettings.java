@@ -54,7 +54,7 @@ public record StorageSettings(
     }
 
     /**
-     * {@return the settings of a typical SSD: 400 MiB/s for reads, 300 MiB/s for writes, 2 ms per fsync, and 2 TiB}
+     * {@return the settings of a typical SSD: 400 MiB/s for reads, 300 MiB/s for writes, 2 ms per fsync, and no size limit}
      */
     public static StorageSettings defaults() {
         return new StorageSettings(
@@ -62,7 +62,7 @@ public record StorageSettings(
                 /* readBytesPerSecond= */ 400L << 20,
                 /* writeBytesPerSecond= */ 300L << 20,
                 /* syncTime= */ Duration.ofMillis(2),
-                /* capacity= */ 2L << 40,
+                /* capacity= */ Long.MAX_VALUE,
                 /* capacities= */ new TreeMap<>(),
                 /* cleanupBytesPerSecond= */ 64L << 20,
                 /* checksStreamSpace= */ false);

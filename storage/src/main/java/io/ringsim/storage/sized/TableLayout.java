@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  * on all nodes, and a node's load determines how many SSTables it has in each tier. The size of a flush is unknown, so
  * the layout has {@link #VARIANTS} <i>variants</i>, whose flush sizes are spread geometrically between the smallest
  * flush and four times that size. A layout is <i>uncertain</i> if its variants have different SSTables.
+ *
+ * <p>The other strategies have one layout. Unless its sizes are given, they are <i>assumed</i>, and {@link #largestCopy}
+ * bounds the space that other sizes would need.
  */
 public final class TableLayout {
     public static final int VARIANTS = 32;
@@ -36,6 +39,9 @@ public final class TableLayout {
      * cost of the simulation does not grow with the number of flushes.
      */
     private static final double SMALL_TIERS_SHARE = 1.0 / 128;
+
+    /** The factor by which an SSTable of LCS or UCS may exceed the target size of its strategy. */
+    private static final int SHARD_FACTOR_MAX = 2;
 
     private static final Duration WINDOW_MIN = Duration.ofMinutes(10);
 
@@ -65,6 +71,7 @@ public final class TableLayout {
     private final List<Double> flushSizes = new ArrayList<>();
 
     private final boolean isUncertain;
+    private final boolean hasAssumedSizes;
 
     /**
      * Creates the layout.
@@ -89,6 +96,9 @@ public final class TableLayout {
         }
         Randomness.of(0).fork(id.toString()).shuffle(flushSizes);
         this.isUncertain = shape.compaction() == Compaction.SIZE_TIERED && tiersDependOnFlushSize();
+        boolean hasGivenSizes =
+                shape.maxSSTableBytes() > 0 || loads.keySet().stream().allMatch(this::hasListedSSTables);
+        this.hasAssumedSizes = shape.compaction() != Compaction.SIZE_TIERED && !hasGivenSizes;
     }
 
     /** Returns whether the variants give different tiers to the fullest node whose SSTables are not listed. */
@@ -127,6 +137,27 @@ public final class TableLayout {
         return isUncertain;
     }
 
+    boolean hasAssumedSizes() {
+        return hasAssumedSizes;
+    }
+
+    /**
+     * Returns an upper bound, in bytes, for the temporary space of this table under TWCS, LCS or UCS. One window of TWCS
+     * can hold the whole table. LCS and UCS rewrite a limited number of SSTables at once; see {@link CompactionPlan}.
+     *
+     * @param bytes the total output of the cleanup, or for compactions the size of the table
+     */
+    long largestCopy(long bytes, long tableBytes, boolean isCleanup) {
+        if (!shape.compaction().isSharded()) {
+            return bytes;
+        }
+        int compactedCount = shape.compaction() == Compaction.LEVELED
+                ? shape.tiers().maxThreshold() + Compaction.LEVEL_FAN_OUT
+                : RunningRewrites.THREADS * TIER_FACTOR;
+        int count = isCleanup ? RunningRewrites.THREADS : compactedCount;
+        return Math.min(bytes, shardBytes(tableBytes) * SHARD_FACTOR_MAX * count);
+    }
+
     InitialFiles filesOf(NodeId node) {
         return loads.containsKey(node) ? files.apply(node) : InitialFiles.UNKNOWN;
     }
@@ -149,12 +180,13 @@ public final class TableLayout {
         double total = sizes.stream().mapToDouble(Long::doubleValue).sum();
         var sstables = new ArrayList<SizedData>();
         long olderBytes = 0;
+        long largestBytes = shape.maxSSTableBytes() > 0 ? configuredLargestBytes() : Long.MAX_VALUE;
+        long shardBytes = Math.min(largestBytes, shardBytes(initial.bytes()));
         for (long size : sizes) {
             var times =
                     WriteTimes.PAST.first((olderBytes + size) / total).minus(WriteTimes.PAST.first(olderBytes / total));
             boolean isOversized = olderBytes == 0 && oversizedBytes(initial.bytes()) > 0;
-            sstables.addAll(
-                    isOversized ? List.of(initial.during(times)) : shards(initial.during(times), initial.bytes()));
+            sstables.addAll(isOversized ? List.of(initial.during(times)) : split(initial.during(times), shardBytes));
             olderBytes += size;
         }
         return sstables;
@@ -187,7 +219,8 @@ public final class TableLayout {
      * switch from STCS. Otherwise returns 0.
      */
     private long oversizedBytes(long load) {
-        boolean isOversized = shape.compaction().isSharded() && shape.maxSSTableBytes() > 2 * shardBytes(load);
+        boolean isOversized =
+                shape.compaction().isSharded() && shape.maxSSTableBytes() > SHARD_FACTOR_MAX * shardBytes(load);
         return isOversized ? Math.min(load, shape.maxSSTableBytes()) : 0;
     }
 
@@ -286,13 +319,23 @@ public final class TableLayout {
         return sizes;
     }
 
+    /**
+     * Returns the size of the SSTables that LCS or UCS writes. If even the largest initial SSTable is much smaller than
+     * the default size, the table must have other options, and that SSTable stands for their size.
+     */
     long shardBytes(long tableBytes) {
-        return shape.compaction().shardBytes(tableBytes, shape.shardBytes());
+        long defaultBytes = shape.compaction().shardBytes(loadStatistics.getMax(), /* configuredBytes= */ 0);
+        boolean isImplied = shape.shardBytes() == 0 && SHARD_FACTOR_MAX * shape.maxSSTableBytes() < defaultBytes;
+        return shape.compaction().shardBytes(tableBytes, isImplied ? shape.maxSSTableBytes() : shape.shardBytes());
     }
 
     /** Returns the SSTables that a compaction writes for some data: disjoint ones under LCS and UCS, and otherwise one. */
     List<SizedData> shards(SizedData data, long tableBytes) {
-        int count = shape.compaction().isSharded() ? (int) ((data.bytes() - 1) / shardBytes(tableBytes) + 1) : 1;
+        return split(data, shardBytes(tableBytes));
+    }
+
+    private List<SizedData> split(SizedData data, long shardBytes) {
+        int count = shape.compaction().isSharded() ? (int) ((data.bytes() - 1) / shardBytes + 1) : 1;
         var shards = count > 1 ? data.coverage().split(count).stream().map(data::within) : Stream.of(data);
         return shards.filter(shard -> shard.bytes() > 0).toList();
     }

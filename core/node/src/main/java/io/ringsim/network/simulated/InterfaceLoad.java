@@ -77,7 +77,7 @@ final class InterfaceLoad {
 
     /** Returns the queueing delay of a background message. */
     QueueDelay delay(long now) {
-        return background.delay(now, capacity.load(), (double) bandwidth.nanosFor(SEGMENT_BYTES), /* slices= */ 1);
+        return background.delay(now);
     }
 
     /** Returns what one byte of a paced transfer costs on this interface. */

@@ -27,6 +27,10 @@ final class LinkStates {
             return quality.loss() == 0 && sampler.max() <= maxNanos && sampler.p99() - median <= jitterNanos;
         }
 
+        double maxLatencyNanos() {
+            return quality.loss() > 0 ? Double.POSITIVE_INFINITY : (double) sampler.max();
+        }
+
         /** Returns the link with the higher median latency and the higher loss of the two. */
         Link worst(Link other) {
             var slower = other.median > median ? other : this;
@@ -177,12 +181,12 @@ final class LinkStates {
         return isLost;
     }
 
-    double lossProbability(NetworkNode from, NetworkNode to) {
-        double deliveryProbability = 1 - linkBetween(from, to).quality().loss();
-        for (var impairment : impairments) {
-            deliveryProbability *= impairment.links().contains(from.node, to.node) ? 1 - impairment.loss() : 1;
+    double maxLatencyNanos() {
+        double nanos = Math.max(sameDatacenter.maxLatencyNanos(), betweenDatacenters.maxLatencyNanos());
+        for (var link : linksByQuality.values()) {
+            nanos = Math.max(nanos, link.maxLatencyNanos());
         }
-        return 1 - deliveryProbability;
+        return nanos;
     }
 
     boolean drawCorruption(NetworkNode from, NetworkNode to, LinkRandom random) {

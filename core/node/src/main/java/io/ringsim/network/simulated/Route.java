@@ -16,7 +16,7 @@ public final class Route<M extends WireMessage> {
     public static final long VARIABLE = -2;
 
     /** The number of consecutive losses after which a segment gets through, so that its latency is finite. */
-    static final int MAX_LOSSES = 10;
+    private static final int MAX_LOSSES = 10;
 
     private final Wire wire;
     private final Traffic traffic;

@@ -293,20 +293,21 @@ public final class SimulatedNetwork implements Network {
         return uses;
     }
 
-    /**
-     * Draws the time in nanoseconds that a message would take, without sending it. The time includes retransmissions, but
-     * ignores partitions and queueing.
-     */
-    public long sampleTransit(NodeId sender, NodeId receiver, long bytes, Randomness random) {
-        var from = networkNode(sender);
-        var to = networkNode(receiver);
-        long nanos = wire.links.linkBetween(from, to).sampler().sample(random.nextLong())
-                + Math.max(from.egress.load.bandwidth.nanosFor(bytes), to.ingress.load.bandwidth.nanosFor(bytes));
-        double loss = wire.links.lossProbability(from, to);
-        for (int losses = 0; losses < Route.MAX_LOSSES && random.withProbability(loss); losses++) {
-            nanos += wire.retransmissionTimeout(from, to, losses);
-        }
-        return nanos;
+    /** Returns whether any link has a bandwidth limit. */
+    public boolean hasLimits() {
+        return !wire.bottlenecks.isEmpty();
+    }
+
+    /** Returns the highest latency of a link without faults, in nanoseconds. It is infinite if the link loses packets. */
+    public double maxLatencyNanos(NodeId sender, NodeId receiver) {
+        return wire.links
+                .linkBetween(networkNode(sender), networkNode(receiver))
+                .maxLatencyNanos();
+    }
+
+    /** Returns the highest latency of any link without faults, in nanoseconds. It is infinite if a link loses packets. */
+    public double maxLatencyNanos() {
+        return wire.links.maxLatencyNanos();
     }
 
     /**

@@ -105,7 +105,6 @@ public final class PlanBench implements Bench {
 
     /** Forecasts the bootstrap of a new node into a ring with known tokens, including the cleanups that follow it. */
     private static void plan(int nodeCount) {
-        // A cleanup can double a node's data, so the default disk of 2 TiB is too small for the larger nodes.
         var definition = bootstrapScenario(nodeCount, TOKENS, """
             profile: "5.0"
             model: { token_allocator: random, disk: { capacity: 4TiB } }

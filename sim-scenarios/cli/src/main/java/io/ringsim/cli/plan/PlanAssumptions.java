@@ -1,10 +1,13 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.plan.LoadedRing;
 import io.ringsim.ring.Location;
 import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import java.util.ArrayList;
@@ -27,6 +30,12 @@ final class PlanAssumptions {
             assumptions.add("no load is known, so all sizes are 0: use --status or --load");
         }
         assumptions.addAll(tableAssumptions(planned));
+        boolean hasUnplacedClients = KeyspaceSpec.trafficOf(planned.keyspaces()).values().stream()
+                .anyMatch(traffic -> traffic.datacenter().isEmpty());
+        if (hasUnplacedClients && planned.ring().datacenters().size() > 1) {
+            assumptions.add("clients are split evenly among the live datacenters that have replicas today"
+                    + " (dc on a table of a scenario)");
+        }
         if (loaded.scenario().isPresent()
                 && omitsSteps(planned, loaded.scenario().get())) {
             assumptions.add(
@@ -34,6 +43,9 @@ final class PlanAssumptions {
         }
         if (isImported && !planned.hasBackgroundTraffic()) {
             assumptions.add("no client traffic (--reads, --writes)");
+        }
+        if (planned.hasBackgroundTraffic()) {
+            assumptions.addAll(hardwareAssumptions(planned.model()));
         }
         if (tablesOf(planned).stream().anyMatch(KeyspaceSpec.Table::needsCleanup)) {
             assumptions.add(
@@ -47,6 +59,25 @@ final class PlanAssumptions {
             assumptions.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
         }
         return assumptions;
+    }
+
+    private static List<String> hardwareAssumptions(Model model) {
+        var costs = model.costs();
+        String cpu = costs.request().median().isZero()
+                ? "no"
+                : Amounts.duration(costs.request().median()) + " of";
+        return List.of(
+                "hardware: " + costs.cores() + " cores, disk reads "
+                        + format(model.disk().read()) + ", disk writes "
+                        + format(model.disk().write()) + ", network "
+                        + format(model.network().bandwidth()),
+                "a request takes " + cpu + " CPU time (model.cpu.per_request), and reads "
+                        + (costs.readBytes() == 0 ? "nothing" : Amounts.bytes(costs.readBytes()))
+                        + " from disk (model.disk.read_size)");
+    }
+
+    private static String format(Rate rate) {
+        return rate.isUnlimited() ? "without a limit" : "at " + Amounts.bytes(rate.bytesPerSecond()) + "/s";
     }
 
     private static List<String> tableAssumptions(Scenario scenario) {

@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
             "",
             "OPERATION is one of the commands above; ringsim plan OPERATION --help shows its options. Give either an operation or a scenario.",
             "",
-            "The exit code is 1 if the change will fail or is refused. The likely duration is that of the simulation, whose report is in"
+            "The exit code is 1 if the change will fail or is refused, and 3 if that depends on an unknown input."
+                    + " The likely duration is that of the simulation, whose report is in"
                     + " OUT/plan/SEED. The low and the high one multiply its time spent on data by 0.8 and 2.",
             "",
             "Examples:",

@@ -14,6 +14,7 @@ import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Rehearsal;
 import io.ringsim.plan.Runbook;
+import io.ringsim.process.LoadRatio;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.verdict.Warning;
@@ -38,6 +39,8 @@ record PlanJson(
         @JsonSerialize(using = ToStringSerializer.class) PlanVerdict verdict,
         Optional<String> reason,
         Optional<String> refused,
+        List<Forecast.Doubt> doubts,
+        Optional<LoadRatio> load,
         String operation,
         NodeId node,
         List<Token> tokens,
@@ -84,11 +87,11 @@ record PlanJson(
             Optional<OperationFacts.Disk> fullestDisk,
             double balance,
             List<Warning> warnings) {
-        static StepJson of(Plan plan, Forecast.Durations duration) {
+        static StepJson of(Plan plan, PlanVerdict verdict, Forecast.Durations duration) {
             return new StepJson(
                     plan.operation().name(),
                     plan.operation().node(),
-                    plan.verdict(),
+                    verdict,
                     plan.reason(),
                     plan.tokens(),
                     plan.peers(),
@@ -124,8 +127,10 @@ record PlanJson(
         return new PlanJson(
                 "ringsim/plan/1",
                 forecast.verdict(),
-                failure.map(Rehearsal.Failure::reason),
+                failure.map(Rehearsal.Failure::reason).or(forecast::reason),
                 failure.filter(cause -> cause.verdict() == PlanVerdict.REFUSED).map(Rehearsal.Failure::reason),
+                forecast.openDoubts(),
+                forecast.likely().result().load(),
                 forecast.change().name(),
                 first.operation().node(),
                 first.tokens(),
@@ -166,7 +171,10 @@ record PlanJson(
 
     private static List<StepJson> steps(Forecast forecast) {
         return IntStream.range(0, forecast.plans().size())
-                .mapToObj(i -> StepJson.of(forecast.plans().get(i), forecast.duration(i)))
+                .mapToObj(i -> StepJson.of(
+                        forecast.plans().get(i),
+                        forecast.verdictOf(forecast.plans().get(i)),
+                        forecast.duration(i)))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import io.ringsim.input.Units;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
+import io.ringsim.plan.MeasuredLoad;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
@@ -162,6 +163,18 @@ final class PlanOptions {
     private String row = "";
 
     @Option(
+            names = "--cpu-utilization",
+            paramLabel = "PERCENT",
+            description = "The CPU utilization of the busiest node under today's traffic, for example 40%%.")
+    private Optional<String> cpuUtilization = Optional.empty();
+
+    @Option(
+            names = "--disk-utilization",
+            paramLabel = "PERCENT",
+            description = "The share of the time in which the busiest disk is busy under today's traffic.")
+    private Optional<String> diskUtilization = Optional.empty();
+
+    @Option(
             names = "--variations",
             description =
                     "Also simulates a low and a high cost of streaming and, if they are uncertain, other tokens. Takes several times as long.")
@@ -264,6 +277,19 @@ final class PlanOptions {
         return loads;
     }
 
+    /** Returns the measured utilization, and throws {@link BadInputException} if the scenario has no traffic to scale. */
+    MeasuredLoad measuredLoad(Scenario scenario) {
+        if ((cpuUtilization.isPresent() || diskUtilization.isPresent()) && !scenario.hasBackgroundTraffic()) {
+            throw BadInputException.in(
+                    cpuUtilization.isPresent() ? "--cpu-utilization" : "--disk-utilization",
+                    "there is no traffic",
+                    "add today's --reads and --writes");
+        }
+        return new MeasuredLoad(
+                cpuUtilization.map(text -> Arguments.read("--cpu-utilization", text, Units::fraction)),
+                diskUtilization.map(text -> Arguments.read("--disk-utilization", text, Units::fraction)));
+    }
+
     /** Returns the facts that neither the ring's files nor the options supply. */
     List<String> unknowns(LoadedRing loaded) {
         return loaded.unknowns().stream()
@@ -288,6 +314,7 @@ final class PlanOptions {
         Scenario scenario = generated.withModel(withModelOptions(generated.model()));
         var keyspaces = new DataLayout(loads, sstableCount, compaction).keyspaces(loaded, generated);
         scenario = scenario.withKeyspaces(new ClientTraffic(reads, writes, row).applyTo(keyspaces));
+        scenario = modelOverrides().withoutDefaultRequestCosts(scenario);
 
         List<NodeId> downNodes = downNodeNames.stream()
                 .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))

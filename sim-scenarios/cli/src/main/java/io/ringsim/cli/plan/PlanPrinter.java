@@ -12,15 +12,18 @@ import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.file.Replications;
+import io.ringsim.history.DiskUse;
 import io.ringsim.history.OperationFacts;
 import io.ringsim.history.RunText;
 import io.ringsim.host.setting.Profile;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
+import io.ringsim.plan.MeasuredLoad;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Runbook;
@@ -48,6 +51,7 @@ final class PlanPrinter {
 
     private final Forecast forecast;
     private final LoadedRing ring;
+    private final MeasuredLoad measured;
     private final List<String> assumptions;
     private final List<String> unknowns;
     private final Optional<Path> report;
@@ -58,6 +62,7 @@ final class PlanPrinter {
     PlanPrinter(
             Forecast forecast,
             LoadedRing ring,
+            MeasuredLoad measured,
             List<String> assumptions,
             List<String> unknowns,
             Optional<Path> report,
@@ -66,6 +71,7 @@ final class PlanPrinter {
         this.terminal = terminal;
         this.forecast = forecast;
         this.ring = ring;
+        this.measured = measured;
         this.assumptions = assumptions;
         this.unknowns = unknowns;
         this.profile = forecast.change().scenario().profile();
@@ -81,10 +87,9 @@ final class PlanPrinter {
                 .toList();
         if (format == Format.CSV) {
             // CSV has no place for the verdict and the warnings.
-            String reason = forecast.failures().isEmpty()
-                    ? ""
-                    : ". " + forecast.failures().get(0);
+            String reason = forecast.reason().map(first -> ". " + first).orElse("");
             shell.printErr("Verdict: " + forecast.verdict() + reason);
+            decidingInputs().forEach(input -> shell.printErr("To decide: " + input));
             forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
         }
         var table = rangeTable();
@@ -112,7 +117,14 @@ final class PlanPrinter {
     private String formatText() {
         text.append("Verdict: ").append(paintVerdict(forecast.verdict())).append('\n');
         appendAlerts(forecast.failures());
+        appendAlerts(forecast.openDoubts().stream().map(Forecast.Doubt::reason).toList());
+        appendSection("To decide", decidingInputs());
         appendAlerts(forecast.warnings());
+        forecast.likely().result().load().ifPresent(load -> {
+            text.append('\n');
+            appendWrapped(load.describe() + ".", "  ");
+            appendSection("Utilization", List.copyOf(measured.scaledBy(load).keySet()));
+        });
 
         text.append('\n').append(terminal.wrap(headline(), "      ")).append("\n\n");
         boolean isSingleOperation = forecast.change().kind() == Change.Kind.OPERATION;
@@ -122,7 +134,7 @@ final class PlanPrinter {
                     .append('\n');
         }
 
-        if (forecast.verdict().works()) {
+        if (forecast.verdict().mayWork()) {
             appendDuration();
             forecast.samples().ifPresent(this::appendSamples);
             appendCleanup();
@@ -131,8 +143,10 @@ final class PlanPrinter {
                 first.facts().fullestDisk().ifPresent(disk -> appendLine("Fullest disk", disk.toString()));
             }
         }
-        var peakRange = forecast.likely().result().fullestDisk().flatMap(RunText::describeDiskRange);
-        peakRange.ifPresent(range -> appendLine("Peak range", range));
+        if (forecast.likely().shortages().isEmpty()) { // otherwise, a line at the top has the bounds
+            var fullestDisk = forecast.likely().result().fullestDisk();
+            fullestDisk.flatMap(this::describePeak).ifPresent(range -> appendLine("Peak range", range));
+        }
         appendSection("Availability", describeAvailability());
 
         appendSection("Check", ring.warnings());
@@ -145,6 +159,19 @@ final class PlanPrinter {
         report.ifPresent(path -> appendLine("Report", path.toString()));
         appendRunbook();
         return text.toString();
+    }
+
+    private Optional<String> describePeak(DiskUse disk) {
+        boolean isSplitAssumed = ring.unknowns().contains(ImportedCluster.Unknown.TABLE_SIZES);
+        return RunText.describeDiskRange(disk)
+                .map(range -> range + (isSplitAssumed ? ", with the assumed table sizes" : ""));
+    }
+
+    private List<String> decidingInputs() {
+        return forecast.openDoubts().stream()
+                .flatMap(doubt -> doubt.inputs().stream())
+                .distinct()
+                .toList();
     }
 
     private void appendAlerts(List<?> alerts) {
@@ -171,7 +198,7 @@ final class PlanPrinter {
     private String paintVerdict(PlanVerdict verdict) {
         var color = switch (verdict) {
             case WILL_WORK -> Color.GREEN;
-            case WITH_RISKS -> Color.YELLOW;
+            case WITH_RISKS, DEPENDS -> Color.YELLOW;
             case WILL_FAIL, REFUSED -> Color.RED;
         };
         return terminal.paint(color, verdict.toString());
@@ -231,12 +258,12 @@ final class PlanPrinter {
                 .number("Time", plan -> plan.verdict().works() ? Amounts.estimate(plan.duration()) : "")
                 .text("Fullest disk", plan -> plan.facts().fullestDisk())
                 .number("Balance", plan -> formatRatio(plan.after().rackSkew()));
-        var wide = withTotal(table.text("Verdict", plan -> paintVerdict(plan.verdict())));
+        var wide = withTotal(table.text("Verdict", plan -> paintVerdict(forecast.verdictOf(plan))));
         return terminal.fits(wide) ? wide : withTotal(table);
     }
 
     private String withTotal(DataTable<Plan> steps) {
-        var time = forecast.verdict().works()
+        var time = forecast.verdict().mayWork()
                 ? Amounts.estimate(forecast.duration().likely())
                 : "";
         return new TextTable(steps)
@@ -348,7 +375,7 @@ final class PlanPrinter {
         var lines = new ArrayList<String>();
         var before = describeLevels(forecast.before());
         addPhase(lines, "before", before);
-        if (!forecast.verdict().works()) {
+        if (!forecast.verdict().mayWork()) {
             return lines;
         }
         var during = new ArrayList<>(describeLevelChange(forecast.worstTopology(), before));
@@ -401,8 +428,9 @@ final class PlanPrinter {
     }
 
     private void appendRunbook() {
-        String title =
-                forecast.verdict().works() ? "Runbook" : "Runbook, with the source datacenter that avoids the failure";
+        String title = forecast.verdict().mayWork()
+                ? "Runbook"
+                : "Runbook, with the source datacenter that avoids the failure";
         int number = 0;
         for (var instruction : Runbook.of(forecast, ring)) {
             text.append(number == 0 ? "\n" + title + "\n" : "");

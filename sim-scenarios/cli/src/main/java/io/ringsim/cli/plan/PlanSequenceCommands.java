@@ -11,6 +11,7 @@ import io.ringsim.plan.LoadedRing;
 import io.ringsim.plan.Sequences;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class PlanSequenceCommands {
     }
 
     @Command(
-            name = "shrink",
+            name = Sequences.SHRINK,
             description = "Chooses the nodes to take out of a datacenter, and plans their departure.",
             footer = {
                 "",
@@ -107,7 +108,7 @@ final class PlanSequenceCommands {
                 names = "--count",
                 paramLabel = "N",
                 description =
-                        "The number of nodes to take out (default: 1), or max to try each number and plan the largest that works.")
+                        "The number of nodes to take out (default: 1), or max to try each number and plan the largest that certainly works.")
         private String count = "1";
 
         @Option(names = "--dc", paramLabel = "NAME", description = ONLY_DATACENTER)
@@ -152,7 +153,7 @@ final class PlanSequenceCommands {
                         "use a smaller count, or plan remove-datacenter");
             }
             return Change.sequence(
-                    "shrink",
+                    Sequences.SHRINK,
                     base,
                     Sequences.shrink(
                             topology,
@@ -240,7 +241,8 @@ final class PlanSequenceCommands {
 
     @Command(
             name = RemoveDatacenter.NAME,
-            description = "Plans the removal of a datacenter: the replication changes and the decommissions.",
+            description =
+                    "Plans the removal of a datacenter: moving its clients, the replication changes and the decommissions.",
             footer = {
                 "",
                 "Example:",
@@ -262,7 +264,9 @@ final class PlanSequenceCommands {
                         datacenter + " is the only datacenter",
                         "add another one first, with plan add-datacenter");
             }
-            return Change.sequence(NAME, base, Sequences.removeDatacenter(topology, datacenter));
+            var steps = new ArrayList<Step.Action>(Sequences.removeDatacenter(topology, datacenter));
+            Change.moveOfClients(base, datacenter).ifPresent(move -> steps.add(0, move));
+            return Change.sequence(NAME, base, steps);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.experiment.Boundary;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Warning;
@@ -38,7 +39,7 @@ final class Planner {
 
     /**
      * Plans the operation of a subcommand, and returns the exit code. The ring must have keyspaces. With {@code --count
-     * max}, plans the largest of the factory's candidates that works.
+     * max}, plans the largest of the factory's candidates that certainly works.
      */
     int planOperation(String file, PlanOptions.ChangeFactory factory) {
         LoadedRing loaded = options.readRing(file, shell);
@@ -53,7 +54,7 @@ final class Planner {
         int exitCode = simulateAndPrint(largest.orElse(candidates.get(0)), loaded);
         // If no candidate works, the command fails even if the printed plan has a passing verdict, because the search
         // also counts failed client requests as a failure.
-        return largest.isPresent() ? exitCode : ExitCode.FAILED;
+        return largest.isEmpty() && exitCode == ExitCode.OK ? ExitCode.FAILED : exitCode;
     }
 
     /** Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict. */
@@ -61,16 +62,26 @@ final class Planner {
         var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), files.reportDirectory());
         Forecast forecast;
         try (runner) {
-            forecast = Forecast.of(options.withFreeSpace(change, loaded), loaded, options.scope(), runner);
+            forecast = forecast(change, loaded, options.scope(), runner);
         }
 
         files.maybeWriteScenario(shell, forecast.change().scenario());
         var unknowns = new ArrayList<>(options.unknowns(loaded));
         forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
         var assumptions = PlanAssumptions.of(loaded, change.scenario(), options.loads());
-        new PlanPrinter(forecast, loaded, assumptions, unknowns, runner.report(), shell.terminal())
+        var measured = options.measuredLoad(change.scenario());
+        new PlanPrinter(forecast, loaded, measured, assumptions, unknowns, runner.report(), shell.terminal())
                 .print(shell, options.format());
-        return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
+        return switch (forecast.verdict()) {
+            case WILL_WORK, WITH_RISKS -> ExitCode.OK;
+            case DEPENDS -> ExitCode.UNDECIDED;
+            case WILL_FAIL, REFUSED -> ExitCode.FAILED;
+        };
+    }
+
+    private Forecast forecast(Change change, LoadedRing loaded, Forecast.Scope scope, PlanRunner runner) {
+        return options.measuredLoad(change.scenario())
+                .applyTo(Forecast.of(options.withFreeSpace(change, loaded), loaded, scope, runner));
     }
 
     /**
@@ -84,16 +95,18 @@ final class Planner {
         List<Step> simulatedSteps = List.of();
         Optional<String> failure = Optional.empty();
         try (var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), Optional.empty())) {
-            for (var change : changes) {
-                // If the last simulated change failed, a change that begins with the same steps fails too.
-                boolean isKnownToFail = failure.isPresent()
-                        && Collections.indexOfSubList(change.scenario().timeline(), simulatedSteps) == 0;
-                if (!isKnownToFail) {
-                    simulatedSteps = change.scenario().timeline();
-                    failure = firstFailure(Forecast.of(
-                            options.withFreeSpace(change, loaded), loaded, Forecast.Scope.CLEANUPS, runner));
+            for (int count = 1; count <= changes.size(); count++) {
+                var change = changes.get(count - 1);
+                // If the last simulated change may fail, so may a change that begins with the same steps.
+                if (failure.isPresent()
+                        && Collections.indexOfSubList(change.scenario().timeline(), simulatedSteps) == 0) {
+                    continue;
                 }
-                trials.add(new Boundary.Trial(Integer.toString(trials.size() + 1), failure));
+                simulatedSteps = change.scenario().timeline();
+                var forecast = forecast(change, loaded, Forecast.Scope.CLEANUPS, runner);
+                failure = firstFailure(forecast);
+                boolean isUndecided = forecast.verdict() == PlanVerdict.DEPENDS;
+                trials.add(new Boundary.Trial(Integer.toString(count), failure, isUndecided));
                 if (failure.isEmpty()) {
                     largest = Optional.of(change);
                 }
@@ -105,13 +118,12 @@ final class Planner {
     }
 
     /**
-     * Returns why a candidate of a search does not work, or empty if it works. Failed client requests, which are only a
+     * Returns why a candidate of a search may not work, or empty if it works. Failed client requests, which are only a
      * warning in a plan, count as a failure here.
      */
     private static Optional<String> firstFailure(Forecast forecast) {
-        var failures = forecast.failures();
-        if (!failures.isEmpty()) {
-            return Optional.of(failures.get(0).toString());
+        if (!forecast.verdict().works()) {
+            return forecast.reason();
         }
         return forecast.warnings().stream()
                 .filter(warning -> warning.kind() == WarningKind.FAILED_REQUESTS)

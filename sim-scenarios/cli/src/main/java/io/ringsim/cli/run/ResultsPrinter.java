@@ -82,8 +82,8 @@ final class ResultsPrinter {
                 .flatMap(scenario -> scenario.profiles().stream())
                 .map(Profile::toString)
                 .toList();
-        boolean hasLatencies = scenarios.stream()
-                .anyMatch(scenario -> !scenario.workloads().isEmpty() || scenario.hasBackgroundTraffic());
+        boolean hasLatencies =
+                scenarios.stream().anyMatch(scenario -> !scenario.workloads().isEmpty());
         CalibrationCaveat.of(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
     }
 

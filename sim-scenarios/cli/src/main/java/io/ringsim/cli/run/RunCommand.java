@@ -66,7 +66,7 @@ import picocli.CommandLine.Spec;
             "  0    passed: the scenario completed and all checks passed",
             "  1    failed: an operation, an invariant or an expectation failed, an expectation timed out, or a scenario regressed",
             "  2    a scenario or an argument is invalid, and nothing was run; or a plug-in threw an exception",
-            "  3    undecided: the limit on virtual time or events was reached before anything failed",
+            "  3    undecided: nothing failed, but a limit was reached or an expectation was not checked",
             "  5    a port is in use, or the disk or the heap is full",
             "  70   a run ended with an internal error",
             "  130  interrupted",

@@ -78,6 +78,7 @@ final class RunPrinter {
     private void printText(RunResult result) {
         var blocks = new ArrayList<String>();
         blocks.add(headline(result));
+        result.load().ifPresent(load -> blocks.add(wrapLine("  " + load.describe() + ".", /* indent= */ 2)));
         blocks.add(expectations(result));
         var phases = PhaseTable.of(result);
         blocks.add(phases.rows().isEmpty() ? "" : TextTable.of(phases).indent(2));

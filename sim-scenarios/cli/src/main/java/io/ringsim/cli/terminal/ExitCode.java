@@ -8,7 +8,7 @@ public final class ExitCode {
     public static final int FAILED = 1;
     /** An argument or an input file is invalid; nothing was done. */
     public static final int BAD_INPUT = 2;
-    /** The run is inconclusive because it reached a limit. */
+    /** There is no verdict, because a run reached a limit or a plan depends on an unknown input. */
     public static final int UNDECIDED = 3;
     /** The same seed produced a different trace. */
     public static final int NOT_DETERMINISTIC = 4;

@@ -58,12 +58,29 @@ class DiskPlansTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "'', depends",
+        "' --with @schema.cql', depends",
+        "' --with @snapshots.txt', depends",
+        "' --with @tablestats.txt', will fail",
+        "' --with @files.txt', will fail"
+    })
+    void theRecordedCleanupFailsOnceItsSSTableSizesAreGivenAndNeverWorks(String inputs, String verdict) {
+        var plan = run("plan add --ring @ring.txt --with @df.txt --free new=2GiB -F json" + inputs);
+
+        assertThat(plan.json().get("verdict").asText()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "add --count 3 --with @large-one-big-sstable.txt --free 250GiB,new=2TiB | Verdict: will fail",
-                "shrink --count 3 --with @large-ttl-tablestats.txt --with @large-ttl.cql --free 900GiB --writes 8k/s | Verdict: will work",
-                "add --count 3 --with @large-one-big-sstable.txt --compaction UCS --free 200GiB,new=2TiB | Verdict: will fail",
+                "add --count 3 --with @large-one-big-sstable.txt --free 150GiB,new=2TiB | Verdict: will fail",
+                // The copy of the largest SSTable just fits if the smaller ones have shrunk first.
+                "add --count 3 --with @large-one-big-sstable.txt --free 250GiB,new=2TiB | Verdict: depends",
+                "add --load 6GiB --with @default-ucs.yaml --free 2GiB,new=2TiB | DESCRIBE SCHEMA",
+                "shrink --count 3 --with @large-ttl-tablestats.txt --with @large-ttl.cql --free 900GiB --writes 8k/s | Verdict: depends",
+                "add --count 3 --with @large-one-big-sstable.txt --compaction UCS --free 150GiB,new=2TiB | Verdict: will fail",
                 "add --writes 100/s | never expire",
                 "bootstrap --node new --with @large-df.txt --load 1.55TiB | (94%)",
                 "cleanup --node 10.0.0.1 --profile 3.11 | at 16 MiB/s",
@@ -71,6 +88,37 @@ class DiskPlansTest {
             })
     void aPlanUsesWhatTheOperatorHas(String arguments, String expected) {
         assertThat(run("plan " + arguments + LARGE).out()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                // The load of 10.0.1.2 fits on the other nodes, but the fitted tokens select another node.
+                "shrink --ring @uneven-status.txt --free 10GiB,10.0.1.4=20GiB,10.0.1.1=15GiB,10.0.1.3=14GiB | 3",
+                "shrink --ring @uneven-status.txt --free 10GiB | 1",
+                // Whichever node is selected, another one may have to leave instead.
+                "shrink --ring @large-status.txt --free 3TiB,10.0.0.1=1GiB | 3",
+                "shrink --ring @large-status.txt --free 3TiB,10.0.0.2=1GiB | 3",
+                "shrink --ring @large-status.txt --free 3TiB | 0",
+                // The load of dc1 doubles, but the measured node may be in dc2.
+                "remove-datacenter --dc dc2 --ring @two-datacenters-status.txt --reads 10k/s --cpu-utilization 60% --disk-utilization 20% | 3",
+                "remove-datacenter --dc dc2 --ring @two-datacenters-status.txt --reads 10k/s --cpu-utilization 30% --disk-utilization 20% | 0"
+            })
+    void aVerdictIsCertainOnlyIfItHoldsForEachNodeThatCanBeMeant(String arguments, int exitCode) {
+        var plan = run("plan " + arguments);
+
+        assertThat(plan.exitCode()).as("%s%s", plan.err(), plan.out()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void aPlanThatAGuessHasStoppedKeepsItsCapacitiesAndRequiresNothing() {
+        var plan = run("plan decommission --node 10.0.1.1 --ring @uneven-status.txt --free 500GiB,10.0.1.2=3GiB");
+
+        assertThat(plan.out())
+                .contains("Verdict: depends")
+                .containsPattern("Fullest disk +10.0.1.2 .*\\(1\\d\\d%\\)")
+                .doesNotContain("Peak range");
     }
 
     @ParameterizedTest

@@ -161,6 +161,23 @@ class OperatorPlansTest {
                 .contains("DESCRIBE FULL SCHEMA", "out of all seed lists", "recreate the lost roles");
     }
 
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --down 10.0.2.11,10.0.2.12,10.0.2.13,10.0.2.14"})
+    void theClientsLeaveADatacenterBeforeItIsRemoved(String down, @TempDir Path folder) {
+        Path file = folder.resolve("plan.yaml");
+        Path ring = Path.of(System.getProperty("ringsim.root"), "examples/rings/two-datacenters.txt");
+
+        var plan = json(
+                "remove-datacenter --dc dc2 --reads 1k/s" + down, "--ring", ring.toString(), "-o", file.toString());
+
+        var scenario = ScenarioReader.read(file);
+        assertThat(plan.get("verdict").asText()).doesNotStartWith("will fail");
+        assertThat(scenario.timeline().get(0).action().name()).isEqualTo("move-clients");
+        assertThat(new RingRunner().run(scenario, 42, RunListener.SILENT).metrics())
+                .containsEntry("clients.failed", 0.0);
+    }
+
     @Test
     void aSecondNodeInOneZoneTakesHalfOfThatZoneWithoutAnAlarm() {
         var plan = json("bootstrap --node n4 --rack eu-central-1a" + ZONES);

@@ -158,13 +158,26 @@ class PastedInputsTest {
                         input("46-cassandra-yaml-5.0"))))
                 .contains(
                         "k8s-1: 3",
-                        "compaction: UCS",
                         " stream_throughput_outbound: 200MiB/s",
                         "entire_sstable_stream_throughput_outbound: 24MiB/s",
-                        "run nodetool rebuild");
+                        "run nodetool rebuild")
+                .doesNotContain("compaction: UCS"); // default_compaction applies only to new tables
         assertThat(importedWith(
                         "```yaml\n$ grep stream cassandra.yaml\nstream_throughput_outbound_megabits_per_sec: 400\n```"))
                 .contains("stream_throughput_outbound: 50MiB/s", "all 11 shares match");
+    }
+
+    @Test
+    void namesTheCompactionOptionsThatAreNotModelledUnlessTheyHaveTheirDefaults() {
+        var schema = """
+                CREATE KEYSPACE app WITH replication = {'class': 'NetworkTopologyStrategy', 'archive_south_001': 3};
+                CREATE TABLE app.t (k int PRIMARY KEY) WITH compaction = {'class': 'UnifiedCompactionStrategy',
+                  'scaling_parameters': 'T4', 'sstable_growth': '0.3333333333333333', 'target_sstable_size': '%s'};
+                """;
+
+        assertThat(importedWith(schema.formatted("200MiB"))).contains("target_sstable_size");
+        assertThat(importedWith(schema.formatted("1GiB")))
+                .doesNotContain("target_sstable_size", "scaling_parameters", "sstable_growth");
     }
 
     @Test

@@ -177,7 +177,7 @@ class SimulatedPlansTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "decommission --node n4 --ring - --reads 25k/s | of the requests fail after the change",
+                "decommission --node n4 --ring - --reads 25k/s --set model.disk.read_size=16KiB --set model.disk.iops=50k --disk-read 400MiB/s | of the requests fail after the change",
                 "- --reads 1k/s | of the requests failed in the minute"
             })
     void aChangeWithAnOutageWillFail(String line, String reason) {

@@ -136,7 +136,7 @@ class AnswersTest {
     @Test
     void thePassingValuesNeedNotBeAdjacent() {
         var trials = Stream.of("1", "2", "3", "4", "5")
-                .map(value -> new Boundary.Trial(value, Optional.of("full").filter(any -> value.equals("3"))))
+                .map(value -> new Boundary.Trial(value, Optional.of("full").filter(any -> value.equals("3")), false))
                 .toList();
 
         assertThat(Boundary.of("count", trials)).isEqualTo("count 1 to 2, 4 to 5 pass; 3 fails (full)");

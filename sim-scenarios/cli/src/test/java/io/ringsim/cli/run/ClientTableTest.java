@@ -49,6 +49,7 @@ class ClientTableTest {
                         isSuccess ? "" : "timeout",
                         Optional.empty(),
                         Optional.empty(),
+                        false,
                         0));
             }
         }

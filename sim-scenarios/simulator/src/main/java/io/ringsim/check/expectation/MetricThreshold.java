@@ -12,7 +12,6 @@ import io.ringsim.metric.Period;
 import io.ringsim.metric.Phase;
 import io.ringsim.metric.Reading;
 import io.ringsim.metric.RequestGroup;
-import io.ringsim.metric.RequestStatistic;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Expectation.Finding;
@@ -32,10 +31,11 @@ import java.util.stream.Stream;
  * Expects a metric to be within bounds. The expectation fails if the run has no value for the metric. {@link
  * ThresholdReader} defines the syntax.
  *
- * <p>An <em>SLO</em> is an upper bound on the mean latency, a latency percentile or the error rate, or a lower bound on
- * availability. So that an average cannot hide a bad period, an SLO must also hold in each phase of the run, during
- * each step, and in the ring's final state. If tables declare background traffic, the SLO must also hold for the
- * workloads alone.
+ * <p>An <em>SLO</em> is an upper bound on the mean latency, a latency percentile, the error rate or the share of
+ * incomplete reads, or a lower bound on availability.
+ * So that an average cannot hide a bad period, an SLO must also hold in each phase of the run, during
+ * each step, and in the ring's final state. If tables declare background traffic, a bound on errors must also hold
+ * for the workloads alone. A latency is always that of the workloads.
  *
  * @param metric the name of the metric
  * @param min the inclusive lower bound as written in the scenario; its unit selects among metrics of the same name
@@ -65,7 +65,7 @@ public record MetricThreshold(
      *
      * @throws io.ringsim.input.MalformedTextException if the bounds are not in the metric's unit
      */
-    MetricQuery query(MetricTable table) {
+    public MetricQuery query(MetricTable table) {
         List<String> bounds = Stream.concat(min.stream(), max.stream()).toList();
         var query = table.find(metric, bounds).inGroups(selector.groups());
         return node.isPresent() ? query.onNode(node.get().value()) : query;
@@ -118,11 +118,29 @@ public record MetricThreshold(
         return true;
     }
 
-    /** Returns whether the metric is p99.9 or the maximum of the latency. */
-    public boolean isFarTailLatency() {
-        return MetricTable.BUILT_IN.find(metric).stream()
-                .flatMap(query -> query.row().statistic().stream())
-                .anyMatch(statistic -> statistic == RequestStatistic.P999 || statistic == RequestStatistic.MAX);
+    /** Returns whether this is an upper bound on the latency of a workload that applies after the last change, too. */
+    public boolean boundsFinalLatencyOf(String workload) {
+        for (var query : MetricTable.BUILT_IN.find(metric)) {
+            var groups = query.inGroups(selector.groups()).groups();
+            boolean endsEarlier = groups.containsKey(RequestGroup.Dimension.BEFORE)
+                    || groups.containsKey(RequestGroup.Dimension.DURING);
+            if (query.isLatency() && max.isPresent() && !endsEarlier) {
+                return workload.equals(groups.getOrDefault(RequestGroup.Dimension.WORKLOAD, workload));
+            }
+        }
+        return false;
+    }
+
+    /** Errors that were not counted can only make a value worse. The result stands only if they cannot change it. */
+    @Override
+    public Optional<String> uncheckedReason(Observations run) {
+        var measurements = run.measurements();
+        var query = query(measurements.table());
+        boolean limitsErrors = (signOfWorse(query) > 0 ? max : min).isPresent();
+        return query.describeUnchecked(measurements).filter(any -> {
+            var finding = evaluate(run);
+            return finding.holds() ? limitsErrors : finding.missed().isEmpty();
+        });
     }
 
     /** Returns the bound that must hold in each phase; empty unless this is an SLO without its own window or phase. */
@@ -136,7 +154,7 @@ public record MetricThreshold(
         return query.row()
                 .statistic()
                 .flatMap(statistic -> switch (statistic) {
-                    case MEAN, P50, P95, P99, P999, ERROR_RATE -> max;
+                    case MEAN, P50, P95, P99, P999, ERROR_RATE, INCOMPLETE_RATE -> max;
                     case AVAILABILITY -> min;
                     default -> Optional.<String>empty();
                 })
@@ -156,7 +174,7 @@ public record MetricThreshold(
                 ? wholeRun
                 : worstPhaseReading(query, wholeRun, readingsByPhase, run);
         if (isWithinBounds(query, worst)) {
-            worst = query.readFinalState(run)
+            worst = query.readFinalState(bound, run)
                     .filter(last -> isWorseThan(query, last, bound))
                     .orElse(worst);
         }
@@ -255,11 +273,14 @@ public record MetricThreshold(
     @Override
     public Finding evaluate(Observations run) {
         var measurements = run.measurements();
+        if (query(measurements.table()).isLatency()) {
+            return evaluate(run, measurements.withoutDeclared(), /* suffix= */ "");
+        }
         var overallFinding = evaluate(run, measurements, /* suffix= */ "");
         boolean isSlo = (min.isEmpty() || max.isEmpty())
                 && boundOfSlo(query(measurements.table())).isPresent();
         boolean hasDeclaredTraffic = !measurements.declared().series().isEmpty();
-        if (!overallFinding.holds() || !isSlo || !hasDeclaredTraffic) {
+        if (overallFinding.missed().isPresent() || !isSlo || !hasDeclaredTraffic) {
             return overallFinding;
         }
         // Declared traffic has far more requests than the workloads, and would hide all of the workloads' failures.
@@ -288,7 +309,7 @@ public record MetricThreshold(
         var timeWithoutCoordinator = query.timeWithoutCoordinator(measurements);
         if (holds && timeWithoutCoordinator.toSeconds() > 0) {
             var detail = "no value for " + Amounts.duration(timeWithoutCoordinator)
-                    + ", because the datacenter had no coordinator; remove dc to judge clients that fail over";
+                    + ", because the clients used another datacenter; remove dc to judge clients that move or fail over";
             return new Finding(name(), /* holds= */ false, /* isOpen= */ false, detail);
         }
         if (holds) {

@@ -200,6 +200,15 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                 .toList();
     }
 
+    /** Returns whether a workload or a statement can send a request that is in all of the groups. */
+    static boolean selectsSentRequests(
+            Map<Dimension, String> groups, List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
+        var requests = possibleRequests(timeline, workloads, /* traffic= */ Collections.emptyMap(), datacenters);
+        groups.forEach((dimension, name) -> requests.removeIf(
+                request -> !dimension.isPhase() && !request.valueIn(dimension).equals(name)));
+        return !requests.isEmpty();
+    }
+
     private static List<RequestProfile> possibleRequests(
             List<Step> timeline,
             List<Workload> workloads,
@@ -237,8 +246,8 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         var clientDatacenters =
                 new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
         for (var step : timeline) {
-            if (step.action() instanceof ClientStep.Move move && move.appliesTo(workload)) {
-                clientDatacenters.add(move.datacenter());
+            if (step.action() instanceof ClientStep.Move move && move.appliesTo(workload.name())) {
+                clientDatacenters.addAll(move.datacenter().map(List::of).orElse(datacenters));
             }
         }
         return clientDatacenters;

@@ -27,6 +27,9 @@ import java.util.TreeMap;
 
 /** The metrics that the runs of a scenario can have, so that their names are checked before anything runs. */
 public final class ScenarioMetrics {
+    private static final String LATENCY_REMEDY =
+            "measure a workload, such as workload: { rate: 20/s } on a table with rows:, or bound the utilization, with cpu.peak or disk_busy.peak";
+
     private ScenarioMetrics() {}
 
     /** Returns the metrics of a scenario, in the order of reports. Random steps have none, because they differ between seeds. */
@@ -46,6 +49,10 @@ public final class ScenarioMetrics {
         var table = CustomMetric.tableOf(scenario.metrics());
         return table.metricsOf(subjects).stream()
                 .filter(metric -> hasClients || table.statisticOf(metric).isEmpty())
+                .filter(metric -> table.find(metric.name()).stream()
+                        .filter(MetricQuery::isLatency)
+                        .allMatch(query -> RequestSelector.selectsSentRequests(
+                                query.groups(), scenario.timeline(), scenario.workloads(), datacenters)))
                 .toList();
     }
 
@@ -67,6 +74,10 @@ public final class ScenarioMetrics {
      */
     public static String require(String name, ScenarioSymbols symbols) {
         var queries = symbols.metrics().find(name);
+        KeyType.require(
+                symbols.hasClients() || queries.isEmpty() || !queries.get(0).isLatency(),
+                name + " needs a workload, because only its requests have a latency",
+                LATENCY_REMEDY);
         boolean hasClients = symbols.hasClients()
                 || symbols.hasBackgroundTraffic()
                 || !CqlStep.statementsOf(symbols.timeline()).isEmpty();
@@ -79,11 +90,20 @@ public final class ScenarioMetrics {
     }
 
     /**
-     * Returns a query, unless it is a share of a disk whose capacity the scenario does not give.
+     * Returns a query, unless it is a share of a disk whose capacity the scenario does not give, or the latency of
+     * requests that no workload sends.
      *
-     * @throws io.ringsim.input.MalformedTextException in that case
+     * @throws io.ringsim.input.MalformedTextException in those cases
      */
-    public static MetricQuery requireCapacity(MetricQuery query, ScenarioSymbols symbols) {
+    public static MetricQuery requireMeasurable(MetricQuery query, ScenarioSymbols symbols) {
+        // Without valid workloads, the scenario has an error already.
+        if (query.isLatency() && !symbols.workloads().isEmpty()) {
+            KeyType.require(
+                    RequestSelector.selectsSentRequests(
+                            query.groups(), symbols.timeline(), symbols.workloads(), symbols.datacenterNames()),
+                    query.metric().name() + " selects only declared traffic, which has no latency",
+                    LATENCY_REMEDY);
+        }
         if (query.isOfDiskSpace() && query.metric().unit() == Metric.Unit.PERCENT) {
             symbols.locations().forEach((node, location) -> {
                 boolean isCovered = query.subject().isEmpty() || query.subject().equals(node.value());

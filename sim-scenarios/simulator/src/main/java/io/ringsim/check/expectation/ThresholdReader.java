@@ -6,7 +6,6 @@ import io.ringsim.input.Units;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricQuery;
 import io.ringsim.metric.MetricTable;
-import io.ringsim.metric.RequestStatistic;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.syntax.FormKey;
@@ -194,14 +193,6 @@ final class ThresholdReader {
                             "in a steady state, background traffic updates this metric only every 2% of the state's length",
                             "for the exact value in each window, use model.shortcuts.skip_steady_updates: false");
         }
-        if (symbols.hasBackgroundTraffic()
-                && threshold.query(symbols.metrics()).row().statistic().equals(Optional.of(RequestStatistic.MAX))) {
-            symbols.problems()
-                    .warning(
-                            keys.placeOf(key),
-                            "the maximum of declared traffic is that of a sample, so it is about its p99.99",
-                            "bound a percentile, such as p999");
-        }
     }
 
     private static Optional<String> readMetricName(String key, Keys keys, ScenarioSymbols symbols) {
@@ -249,7 +240,7 @@ final class ThresholdReader {
     }
 
     private static void validate(MetricThreshold threshold, ScenarioSymbols symbols) {
-        var query = ScenarioMetrics.requireCapacity(threshold.query(symbols.metrics()), symbols);
+        var query = ScenarioMetrics.requireMeasurable(threshold.query(symbols.metrics()), symbols);
         validateSelectors(threshold, query, symbols);
         validateBounds(threshold, query, symbols);
     }

@@ -110,7 +110,8 @@ public record Recording(
      * The requests that ended in one interval. The player reads the components by position.
      *
      * @param errors the number of failed requests by kind of error
-     * @param latencies p50, p95, p99 and the maximum, in microseconds, including failed requests
+     * @param latencies p50, p95, p99 and the maximum, in microseconds, including failed requests; empty if the
+     *     interval has only declared traffic
      */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     public record RequestInterval(long start, long succeeded, SortedMap<String, Long> errors, List<Long> latencies) {

@@ -147,7 +147,7 @@ final class RequestIntervals {
                     start,
                     succeeded,
                     errors,
-                    IntStream.range(0, PERCENTS.length)
+                    IntStream.range(0, latencies.isEmpty() ? 0 : PERCENTS.length)
                             .mapToObj(i -> Math.max(peakPercentiles[i], percentile(PERCENTS[i])))
                             .toList());
         }

@@ -75,7 +75,8 @@ function drawAnswer() {
   if (!leads && next.previousSibling !== $('answer')) next.before($('answer'));
   $('answer').classList.toggle('metrics', !leads);
   const selected = offer($('split'), [['', 'All nodes'], ...disks.nodes.map(({ id }) => [id, `Parts of ${id}`])]);
-  const [latency, , errors] = leads ? clientCharts(run, run.clients[0], paint) : [];
+  const ofClients = leads ? clientCharts(run, run.clients[0], paint) : [];
+  const [latency, errors] = ['Latency', 'Errors'].map(title => ofClients.find(chart => chart.title === title));
   const charts = [disks.nodes.length && diskChart(disks, selected, run.end, paint), latency && { ...latency, wide: false, height: 250 }, errors];
   put($('answer').querySelector('h2'), latency ? 'Disk space and latency' : 'Disk space');
   drawPanel('answer-charts', charts.filter(Boolean), answerView);

@@ -13,7 +13,7 @@ const HEAT_ROWS = 125;
 const rate = value => `${Number(value.toPrecision(3)).toLocaleString('en', { maximumFractionDigits: 5 })}/s`;
 const percent = value => `${value}%`;
 
-/** Returns the charts of latency, throughput and errors for one selection of the requests, which a run without clients lacks. */
+/** Returns the charts of latency, throughput and errors for one selection of the requests, which a run without clients lacks. Declared traffic has no latency. */
 export function clientCharts(run, selection, paint) {
   if (!selection) return [];
   const { millis, intervals } = selection;
@@ -26,7 +26,7 @@ export function clientCharts(run, selection, paint) {
   });
   const x = [...byTime.keys()];
   const rates = count => [...byTime.values()].map(one => one ? count(one) / one.seconds : 0);
-  const latency = (label, colour, k, more) => ({ label, colour, values: [...byTime.values()].map(one => one && Math.max(1, one.latencies[k]) / 1000), ...more });
+  const latency = (label, colour, k, more) => ({ label, colour, values: [...byTime.values()].map(one => one?.latencies.length ? Math.max(1, one.latencies[k]) / 1000 : null), ...more });
   const failed = one => sum(Object.values(one.errors), count => count);
   const kinds = [...new Set(run.clients[0].intervals.flatMap(([, , errors]) => Object.keys(errors)))].sort();
   const [blue, orange, green, pink, , , violet] = paint.hues;
@@ -34,8 +34,8 @@ export function clientCharts(run, selection, paint) {
   const errorColours = [paint.fault, violet, orange, pink, blue, paint.soft];
   return [
     { title: 'Latency', note: `per ${duration(millis)}, failed requests included`, x, format: duration, log: true, height: 220, wide: true,
-      series: [latency('max', paint.soft, 3, { width: 1 }), latency('p99', violet, 2, { width: 3 }), latency('p95', orange, 1, { width: 1 }), latency('p50', blue, 0), ...limits] },
-    { title: 'Throughput', roomy: true, note: kinds.length ? 'completed requests' : 'no request failed', x, format: rate, wide: !kinds.length,
+      series: !intervals.some(([, , , latencies]) => latencies.length) ? [] : [latency('max', paint.soft, 3, { width: 1 }), latency('p99', violet, 2, { width: 3 }), latency('p95', orange, 1, { width: 1 }), latency('p50', blue, 0), ...limits] },
+    { title: 'Throughput', roomy: true, note: kinds.length ? 'completed requests' : 'no error was counted', x, format: rate, wide: !kinds.length,
       series: [{ label: 'succeeded', colour: green, values: rates(one => one.succeeded), filled: true }, { label: 'failed', colour: paint.fault, values: rates(failed), filled: true }] },
     { title: 'Errors', x, format: rate,
       series: kinds.map((label, k) => ({ label, colour: errorColours[k % errorColours.length], values: rates(one => one.errors[label] ?? 0), filled: true })) },

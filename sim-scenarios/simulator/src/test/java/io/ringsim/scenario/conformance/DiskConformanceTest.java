@@ -28,7 +28,14 @@ class DiskConformanceTest {
         for (var rows : recording.rowsByTable().values()) {
             var simulated = recording.simulate(rows, true);
             assertThat(simulated.result().reason()).as("the outcomes").isEmpty();
-            assertThat(simulated.result().fullestDisk().orElseThrow().range()).isEmpty();
+            // The files of LCS and UCS cannot be listed, so their peak keeps a range, which must reach the real peak.
+            var range = simulated.result().fullestDisk().orElseThrow().range();
+            if (!range.isEmpty()) {
+                double realPeak =
+                        rows.stream().mapToDouble(DiskRecording.Row::peak).max().orElseThrow();
+                assertThat(rows.get(0).table()).containsAnyOf("lcs", "ucs");
+                assertThat(range.get(1).bytes() / MIB).isGreaterThanOrEqualTo(realPeak);
+            }
             for (var row : rows) {
                 double error = simulated.peaks().getOrDefault(row.node(), 0.0) / row.peak() - 1;
                 if (Math.abs(error) > 0.1) {
@@ -42,6 +49,17 @@ class DiskConformanceTest {
                 .isEqualTo(!misses.isEmpty());
         var page = Files.readString(Path.of(System.getProperty("ringsim.root"), "docs/reference/fidelity.md"));
         assertThat(misses).allMatch(page::contains);
+    }
+
+    @Test
+    void theFidelityPageHasEachErrorOfThePlanForAScaleInUnderUcs() throws IOException {
+        var comparison = new DiskRecording("scale-in-under-ucs").comparison();
+        var page = Files.readString(Path.of(System.getProperty("ringsim.root"), "docs/reference/fidelity.md"));
+
+        assertThat(comparison).hasSize(5);
+        for (var cells : comparison) {
+            assertThat(page).contains("| " + String.join(" | ", cells.subList(0, 4)) + " |");
+        }
     }
 
     @Test
@@ -76,7 +94,10 @@ class DiskConformanceTest {
         "repair-after-outage, n3, 177.6, 185.8",
         "grown-join, n1, 54.2, 0",
         "grown-join, n4, 45.0, 0",
-        "grown-join, n5, 0, 220.8"
+        "grown-join, n5, 0, 220.8",
+        "scale-in-under-ucs, n1, 0, 18.73",
+        "scale-in-under-ucs, n2, 0, 9.81",
+        "scale-in-under-ucs, n3, 0, 10.48"
     })
     void aNodeStreamsTheRecordedBytes(String name, NodeId node, double sent, double received) throws IOException {
         var recording = new DiskRecording(name);

@@ -63,6 +63,14 @@ record DiskRecording(String name) {
                 .collect(Collectors.groupingBy(Row::table, TreeMap::new, Collectors.toList()));
     }
 
+    /** Returns the rows of {@code comparison.csv}, which start with the quantity, its two values and the error. */
+    List<List<String>> comparison() throws IOException {
+        return Files.readAllLines(ROOT.resolve(name).resolve("comparison.csv")).stream()
+                .skip(1)
+                .map(line -> List.of(line.split(",", -1)))
+                .toList();
+    }
+
     /** Simulates one table alone, from its recorded loads and, on request, its recorded files. */
     Simulated simulate(List<Row> rows, boolean listsFiles) throws IOException {
         var source = Source.of(name, Files.readString(ROOT.resolve(name).resolve("ring.yaml")));

@@ -1,0 +1,2 @@
+default_compaction:
+  class_name: UnifiedCompactionStrategy
