@@ -18,7 +18,7 @@ screenshot() {
 part() {
   cp "$work/latest/report.html" "$work/$1.html"
   echo "<style>html, body { background: #fff } body * { visibility: hidden } $2, $2 * { visibility: visible }</style>" >> "$work/$1.html"
-  screenshot "$1" 1000,3000 "file://$work/$1.html#at=$3"
+  screenshot "$1" 1000,5000 "file://$work/$1.html#at=$3"
 }
 
 # Saves the page of a command that keeps running. Arguments: the picture's name, the window size, the port and the command.
@@ -40,7 +40,7 @@ stage() {
 }
 
 ./ringsim run examples/scale-in.yaml --out "$work"
-screenshot report 1440,700 "file://$work/latest/report.html"
+screenshot report 1440,656 "file://$work/latest/report.html"
 
 stage 1-bootstrap
 part tutorial-bootstrap ':is(figure.ring, .now)' 11
