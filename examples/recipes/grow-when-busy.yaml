@@ -1,7 +1,6 @@
 extends: _base.yaml
 description: Add one node to each rack when the load has kept the disks busy for 30 seconds, then clean up.
 tags: [grow]
-# A new node reads from many SSTables until it has compacted them, so grow while the disks still have room for that.
 keyspaces:
   archive: { tables: { events: { data_per_node: 300MiB, reads: ["ramp(10k/s, 26k/s, 30s)", "hold(26k/s, 3m)"] } } }
 timeline:
