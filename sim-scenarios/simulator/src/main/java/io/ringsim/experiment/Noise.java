@@ -14,6 +14,7 @@ import io.ringsim.metric.RequestStatistic;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.setup.MembershipKind;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.math3.distribution.NormalDistribution;
 
@@ -75,6 +76,9 @@ final class Noise {
     /** The standard errors that a percentile may differ by. That error is only an estimate, hence the larger number. */
     private static final double PERCENTILE_ERRORS = 4;
 
+    /** The name of the metric that counts the declared requests of one {@code KEYSPACE.TABLE}. */
+    private static final Pattern DECLARED_REQUESTS = Pattern.compile("clients\\.workload\\.[^.]+\\.[^.]+\\.requests");
+
     private static final MetricTable TABLE = MetricTable.BUILT_IN;
     private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);
 
@@ -87,7 +91,7 @@ final class Noise {
     static double of(Metric metric, ScenarioResult result, long seed, double value) {
         double requestCount = siblingValue(metric, REQUESTS, result, seed);
         if (requestCount > 0 && quantile(metric) > 0) {
-            return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, requestCount);
+            return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, latencyCount(metric, result, seed));
         }
         if (requestCount > 0 && TABLE.statisticOf(metric).orElseThrow() == STALE_RATE) {
             // The denominator of this rate is the reads, not all requests.
@@ -120,7 +124,24 @@ final class Noise {
     /** Returns whether the metric is a percentile, and the run has too few requests for it. */
     static boolean hasTooFewRequests(Metric metric, ScenarioResult result, long seed) {
         return quantile(metric) > 0
-                && siblingValue(metric, REQUESTS, result, seed) < Math.round(TAIL_REQUESTS / (1 - quantile(metric)));
+                && latencyCount(metric, result, seed) < Math.round(TAIL_REQUESTS / (1 - quantile(metric)));
+    }
+
+    /**
+     * Returns the number of requests from which a percentile is computed. Declared requests have no latency. A group that
+     * must include some is assumed to have the same share of them as the whole run.
+     */
+    private static double latencyCount(Metric metric, ScenarioResult result, long seed) {
+        double declared = 0;
+        for (var sample : result.samples()) {
+            if (DECLARED_REQUESTS.matcher(sample.metric().name()).matches()) {
+                declared += sample.values().getOrDefault(seed, 0.0);
+            }
+        }
+        double all = value("clients.requests", result, seed);
+        double sent = all - declared;
+        double inGroup = siblingValue(metric, REQUESTS, result, seed);
+        return declared == 0 || inGroup <= sent ? inGroup : Math.max(1, inGroup * sent / all);
     }
 
     private static double granularity(Metric metric, ScenarioResult result, long seed, double seconds) {

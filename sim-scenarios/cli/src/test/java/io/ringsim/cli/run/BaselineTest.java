@@ -143,6 +143,14 @@ class BaselineTest {
         run(1, RECIPES, "slower", seeds, "--keep=0", "--set=model.stream_throughput_outbound=1MiB/s");
     }
 
+    @Tag("full")
+    @Test
+    void declaredRequestsDoNotReduceTheNoiseOfAPercentile() {
+        run(0, RECIPES + "/grow-when-busy.yaml", "base");
+
+        run(0, RECIPES + "/grow-when-busy.yaml", "edited", "--set=workload.clients=1");
+    }
+
     /** With this seed, the second repair ends while the disks are checked after the first. */
     @Tag("full")
     @Test
