@@ -67,6 +67,12 @@ final class Noise {
     /** The noise in a number of bytes. Whether a few rows are flushed or repaired depends on the timing of writes. */
     private static final double BYTE_NOISE = 1 << 20;
 
+    /**
+     * The noise in disk space, in bytes. A compaction of this size takes about as long as the noise of an operation. It
+     * may therefore end before or after the next stream session, which decides the inputs of the next compaction.
+     */
+    private static final double SHORT_COMPACTION = 16 << 20;
+
     /** The noise in a utilization, in percentage points, which a single flush or compaction can cause. */
     private static final double PERCENTAGE_POINTS = 1;
 
@@ -103,10 +109,16 @@ final class Noise {
         return switch (metric.unit()) {
             case COUNT -> COUNT_ERRORS * Math.sqrt(value);
             case SECONDS -> granularity(metric, result, seed, value) / Math.sqrt(2);
-            case BYTES -> BYTE_NOISE / Math.sqrt(2);
+            case BYTES -> byteNoise(metric, value) / Math.sqrt(2);
             case PERCENT -> PERCENTAGE_POINTS / Math.sqrt(2);
             default -> 0;
         };
+    }
+
+    private static double byteNoise(Metric metric, double bytes) {
+        // The output of a compaction is no larger than its inputs, which are on the same disk.
+        double compaction = TABLE.isDiskSpace(metric) ? Math.min(SHORT_COMPACTION, bytes / 2) : 0;
+        return Math.max(BYTE_NOISE, compaction);
     }
 
     /** Returns the noise that does not shrink with the number of seeds, given the mean in the baseline. */

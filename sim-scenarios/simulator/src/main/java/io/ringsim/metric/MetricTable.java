@@ -175,6 +175,11 @@ public final class MetricTable {
         return title.map(text -> text + " " + preposition + " " + query.groups().get(dimension));
     }
 
+    /** Returns whether a metric is an amount of disk space. */
+    public boolean isDiskSpace(Metric metric) {
+        return queriesNamed(metric.name()).stream().anyMatch(MetricQuery::isOfDiskSpace);
+    }
+
     /** Returns whether a metric is about a group of requests, or is a {@link Trait#DETAIL}. */
     public boolean isDetail(Metric metric) {
         return queriesNamed(metric.name()).stream()

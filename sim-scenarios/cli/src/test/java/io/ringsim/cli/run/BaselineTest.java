@@ -151,6 +151,21 @@ class BaselineTest {
         run(0, RECIPES + "/grow-when-busy.yaml", "edited", "--set=workload.clients=1");
     }
 
+    /** The edit lets the last stream session of n7 end during its first compaction, which adds 8 MiB to the peak. */
+    @Tag("full")
+    @Test
+    void aRaceWithAShortCompactionIsNoiseAndMoreDataIsARegression() {
+        String recipe = RECIPES + "/replace-a-dead-node.yaml";
+        run(0, recipe, "base");
+
+        assertThat(run(0, recipe, "edited", "--set=keyspaces.shop.tables.orders.row=120B")
+                        .out())
+                .contains("disk_used.peak is undecided");
+        assertThat(run(1, recipe, "larger", "--set=keyspaces.archive.tables.events.data_per_node=20MiB")
+                        .out())
+                .contains("disk_used.peak changed");
+    }
+
     /** With this seed, the second repair ends while the disks are checked after the first. */
     @Tag("full")
     @Test
