@@ -12,14 +12,16 @@ jobs:
   test:
     name: ${{ matrix.part }}, JDK ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, akka, examples, chaos, hosts, recipes, store, recorder, site]
+        part: [core, host, runs, simulator, commands, servers, determinism, verification, akka, examples, chaos, hosts, recipes, store, recorder, site]
         java: [17, 25]
         exclude:
           - part: recorder # Cassandra 5.0 does not run on JDK 25
+            java: 25
+          - part: determinism # uses both JDKs
             java: 25
     steps:
       - uses: actions/checkout@v5
@@ -28,12 +30,18 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          # The last one is the default.
+          java-version: |
+            17
+            25
+            ${{ matrix.java }}
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
       # The script installs packages, and the tests of deployed rings create network namespaces. Both need root.
       - name: Run .ci/nightly
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/nightly ${{ matrix.part }}
+        env:
+          OTHER_JDK: ${{ matrix.java == 17 && env.JAVA_HOME_25_X64 || env.JAVA_HOME_17_X64 }}
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "RINGSIM_OTHER_JAVA_HOME=$OTHER_JDK" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/nightly ${{ matrix.part }}
       - name: Return the files to the runner's user
         if: always()
         run: sudo chown -R "$USER" . "$HOME/.m2"

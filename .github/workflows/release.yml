@@ -21,7 +21,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: mvn -B -Pfull,nightly verify
+      - run: mvn -B -Pfull,release verify
       - name: Check that the tag names the built version
         if: github.ref_type == 'tag'
         run: ls "sim-scenarios/target/release/ringsim-${GITHUB_REF_NAME#v}.tar.gz"

@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs three {@code ringsim node} processes under DDL and QUORUM writes through all of them. Each round cuts a host off
  * from its peers, but not from its clients, and kills hosts. Later rounds also keep the partition for
  * longer, and stop or freeze hosts. After each round, the hosts must have one ring and one schema, and what each host
- * returns must agree with the {@link ClientHistory}. The build skips this test. Run it with:
+ * returns must agree with the {@link ClientHistory}. The default is two rounds. To run more:
  *
  * <pre>mvn verify -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dringsim.rounds=10</pre>
  *
  * <p>{@code -Dringsim.seed=N} generates different rounds. The seed does not control the timing of the processes.
  */
 @Tag("processes")
-@EnabledIfSystemProperty(named = "ringsim.rounds", matches = "\\d+")
+@Tag("nightly")
 @ExtendWith(HostLogs.class)
 class DeployedRoundsTest {
     private static final int NODES = 2;
@@ -83,7 +82,7 @@ class DeployedRoundsTest {
         places.forEach(place -> clients.add(new RoundsClient(place.address(), history)));
         ensure(clients.get(0), PERMANENT, true);
 
-        for (int round = 1; round <= Integer.getInteger("ringsim.rounds", 1); round++) {
+        for (int round = 1; round <= Integer.getInteger("ringsim.rounds", 2); round++) {
             report("round " + round);
             run(round);
             check(round);
