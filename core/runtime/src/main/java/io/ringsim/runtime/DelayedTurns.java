@@ -83,7 +83,6 @@ final class DelayedTurns implements ReadyTurns {
     private long lastSampleNanos = -SPIN_NANOS;
     private boolean followsTimer;
     private boolean isWaiting;
-    private boolean isSuspended;
 
     DelayedTurns(World world, ReadyTurns ready) {
         this.world = world;
@@ -94,9 +93,12 @@ final class DelayedTurns implements ReadyTurns {
         events.setCause(Cause.of(test));
     }
 
-    /** Suspends or resumes delays. They are suspended while actor systems start or terminate. */
-    void setSuspended(boolean isSuspended) {
-        this.isSuspended = isSuspended;
+    /**
+     * Returns whether delays are suspended, because Akka's own timeouts apply while an actor system starts or the
+     * simulation terminates. Several starts overlap if systems restart at the same instant.
+     */
+    private boolean isSuspended() {
+        return world.isStartingSystem() || world.isTerminating;
     }
 
     // ---- turns
@@ -188,7 +190,7 @@ final class DelayedTurns implements ReadyTurns {
             jitter.countTurn(next.party, workKind); // the message arrived during the delay
         }
         next.party.lastWork = workKind;
-        if (isSuspended || isSpinning || isExemptFromDelay(next, envelope)) {
+        if (isSuspended() || isSpinning || isExemptFromDelay(next, envelope)) {
             return false;
         }
         var cell = next.turn.cell();
@@ -270,7 +272,7 @@ final class DelayedTurns implements ReadyTurns {
 
     /** Returns whether the running code, which belongs to the submitter, can be suspended while the turn runs. */
     private boolean canRunNested(Turn turn, Party submitter) {
-        if (isSuspended || world.isClosed()) {
+        if (isSuspended() || world.isClosed()) {
             return false;
         }
         if (world.initializers.current() != null) {
@@ -339,7 +341,7 @@ final class DelayedTurns implements ReadyTurns {
         var owner = events.cause().party();
         event.cause =
                 new Cause(owner, /* isTimer= */ event.interval() == EventQueue.ONE_SHOT, /* handlesTimer= */ false);
-        boolean isSetByStartupOrShutdown = isSuspended && owner == test;
+        boolean isSetByStartupOrShutdown = isSuspended() && owner == test;
         if (owner.kind() == Party.Kind.INTERNAL || isSetByStartupOrShutdown) {
             return;
         }
@@ -356,7 +358,7 @@ final class DelayedTurns implements ReadyTurns {
         var timer = event.timer;
         if (timer != null) {
             world.clock.advanceTo(events.nextTime());
-            boolean mayDelay = !timer.hasBeenDue && !isSuspended && timer.owner.mayPause();
+            boolean mayDelay = !timer.hasBeenDue && !isSuspended() && timer.owner.mayPause();
             var delay = mayDelay ? jitter.timerDelay(timer.owner, event.interval() > 0) : null;
             timer.hasBeenDue = true;
             timer.dueNanos = world.deadlineAfter(delay == null ? event.interval() : delay.nanos());

@@ -16,8 +16,10 @@ import akka.pattern.Patterns;
 import akka.testkit.javadsl.TestKit;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.Option;
@@ -43,6 +45,22 @@ class SystemsTest {
             kit.shutdownTestKit();
             assertThat(simulation.isRunning(kit.system())).isFalse();
         }
+    }
+
+    /** Seed 515 of the replicated store paused a logger that Akka was waiting for, once another start had ended. */
+    @SimulationTest(seeds = 8, failOnFindings = true)
+    void noDelayIsInjectedUntilTheLastOfSeveralOverlappingStartsHasEnded(Simulation simulation) {
+        for (var name : List.of("left", "middle", "right")) {
+            simulation
+                    .events()
+                    .schedule(
+                            /* delayNanos= */ 0, () -> {
+                                var injectedBefore = simulation.injections();
+                                simulation.start(name, Behaviors.empty());
+                                assertThat(simulation.injections()).isEqualTo(injectedBefore);
+                            });
+        }
+        simulation.run();
     }
 
     @Test
