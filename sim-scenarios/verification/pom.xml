@@ -191,6 +191,7 @@
               </goals>
               <properties>
                 <failIfNoTests>true</failIfNoTests>
+                <ringsim.failOnFindings>true</ringsim.failOnFindings>
                 <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</argLine>
               </properties>
               <parallelThreads>2</parallelThreads>

@@ -25,7 +25,7 @@ class StoreTest {
     private static final List<String> REPLICAS =
             Stream.of(1, 2, 3).map(n -> "akka://n" + n + "@10.0.0." + n + ":25520/user").toList();
 
-    @SimulationTest(seeds = 20, faults = {CRASH, PARTITION, DISK_FULL, DISK_SLOW, DISK_FAILURE})
+    @SimulationTest(seeds = 20, failOnFindings = true, faults = {CRASH, PARTITION, DISK_FULL, DISK_SLOW, DISK_FAILURE})
     void theStoreIsLinearizableAndRecovers(Simulation simulation) {
         exercise(simulation, Replica.Bug.NONE);
     }

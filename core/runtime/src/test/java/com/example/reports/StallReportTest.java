@@ -47,7 +47,7 @@ class StallReportTest {
                 .doesNotContain("omitted");
     }
 
-    @SimulationTest(seeds = 5)
+    @SimulationTest(seeds = 5, failOnFindings = true)
     void withoutADurableQueueBothJobsAreDone(Simulation simulation) {
         twoJobs(simulation, Optional.empty());
     }

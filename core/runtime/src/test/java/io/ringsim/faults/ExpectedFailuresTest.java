@@ -42,7 +42,7 @@ class ExpectedFailuresTest {
         assertThat(simulation.failures()).hasSize(2);
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void theExceptionByWhichASingletonManagerRestartsIsNoFailure(Simulation simulation, Recorder recorder) {
         var system = ActorSystem.create("cluster");
         system.actorOf(Props.create(StuckManager.class, StuckManager::new), "manager")

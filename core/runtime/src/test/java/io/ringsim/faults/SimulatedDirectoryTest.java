@@ -114,7 +114,9 @@ class SimulatedDirectoryTest {
     @Tag("full")
     @Test
     void aLogWithFsyncLosesNothing() {
-        SimulationSweep.seeds(TestTier.count(500)).run(simulation -> appendAndCrash(simulation, true));
+        SimulationSweep.seeds(TestTier.count(500))
+                .failOnFindings(true)
+                .run(simulation -> appendAndCrash(simulation, true));
     }
 
     private static void appendAndCrash(Simulation simulation, boolean fsyncs) {
@@ -422,18 +424,21 @@ class SimulatedDirectoryTest {
     @Test
     void randomDiskFaultsRestartASystemThatStopsOnTheirErrors() {
         var kinds = EnumSet.noneOf(Injection.Kind.class);
-        SimulationSweep.seeds(25).faults(DISK_FULL, DISK_SLOW, DISK_FAILURE).run(simulation -> {
-            var log = simulation.directory("disk").resolve("log");
-            var host = simulation.start("host", watchingAChildOf(appendingEverySecond(log)));
-            simulation.runFor(Duration.ofMinutes(2));
-            simulation.faults().heal();
-            long size = Files.size(log);
-            simulation.runFor(MINUTE);
+        SimulationSweep.seeds(25)
+                .failOnFindings(true)
+                .faults(DISK_FULL, DISK_SLOW, DISK_FAILURE)
+                .run(simulation -> {
+                    var log = simulation.directory("disk").resolve("log");
+                    var host = simulation.start("host", watchingAChildOf(appendingEverySecond(log)));
+                    simulation.runFor(Duration.ofMinutes(2));
+                    simulation.faults().heal();
+                    long size = Files.size(log);
+                    simulation.runFor(MINUTE);
 
-            assertThat(Files.size(log)).isGreaterThan(size);
-            simulation.sometimes("the system restarts", simulation.current(host) != host);
-            simulation.injections().forEach(injection -> kinds.add(injection.kind()));
-        });
+                    assertThat(Files.size(log)).isGreaterThan(size);
+                    simulation.sometimes("the system restarts", simulation.current(host) != host);
+                    simulation.injections().forEach(injection -> kinds.add(injection.kind()));
+                });
 
         assertThat(kinds).contains(Injection.Kind.DISK_FULL, Injection.Kind.DISK_SLOW, Injection.Kind.DISK_FAILURE);
     }
@@ -488,7 +493,7 @@ class SimulatedDirectoryTest {
     @Tag("full")
     @Test
     void aRandomCrashCanHitAllDisksAtOnceAndFallBetweenAWriteAndItsFsync() {
-        SimulationSweep.seeds(25).faults(CRASH).run(simulation -> {
+        SimulationSweep.seeds(25).failOnFindings(true).faults(CRASH).run(simulation -> {
             for (var name : List.of("one", "two")) {
                 var log = Files.createFile(simulation.directory(name).resolve("log"));
                 simulation.start(name, Behaviors.setup(context -> {

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the workload, the faults during its calls, and the warning for a history without contention. */
 @Tag("agent")
 class ConcurrentClientsTest {
+    private static final SimulationSweep SWEEP = SimulationSweep.seeds(2).failOnFindings(true);
+
     private record Echo(String key, ActorRef<String> replyTo) {}
 
     private static final Model<Integer, String, String> ECHO = Model.<Integer, String, String>of(
@@ -85,7 +87,7 @@ class ConcurrentClientsTest {
 
     @Test
     void clientsContendEvenWithManyKeys() {
-        var output = standardErrorOf(() -> SimulationSweep.seeds(2).run(simulation -> {
+        var output = standardErrorOf(() -> SWEEP.run(simulation -> {
             var server = server(simulation);
             var history = simulation.history(ECHO);
             ConcurrentClients.run(simulation, 2, 100, client -> echo(history, server, client.name(), client.key(KEYS)));
@@ -96,7 +98,7 @@ class ConcurrentClientsTest {
 
     @Test
     void aSweepWarnsOnceIfOnlyCallsOnDifferentKeysOverlap() {
-        var output = standardErrorOf(() -> SimulationSweep.seeds(2).run(simulation -> {
+        var output = standardErrorOf(() -> SWEEP.run(simulation -> {
             var server = server(simulation);
             var history = simulation.history(ECHO);
             for (int round = 0; round < 10; round++) {

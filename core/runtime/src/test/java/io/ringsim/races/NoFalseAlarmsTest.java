@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.runtime.Injection;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,23 +27,34 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** Correct programs, awaited in each of the ways in which tests wait. Pauses may cause findings, but no failure. */
+/** Correct programs, awaited in each of the ways in which tests wait. No seed may fail them. */
 @Tag("agent")
 class NoFalseAlarmsTest {
     private static final int SEEDS = 12;
 
+    private Simulation simulation;
     private ActorTestKit kit;
     private TestProbe<String> probe;
 
     @BeforeEach
-    void start() {
+    void start(Simulation started) {
+        simulation = started;
         kit = ActorTestKit.create();
         probe = kit.createTestProbe();
     }
 
+    /**
+     * Starts again with short delays only, for a test of exact times. A pause is meant to make an actor and its timers
+     * late, and {@code FindingsTest} expects the failures that follow.
+     */
+    private void startWithoutPauses(SimulationSettings settings) {
+        start(Simulation.with(settings.injections(injection -> injection.kind() != Injection.Kind.PAUSE)));
+    }
+
     @AfterEach
-    void stop(Simulation simulation) {
+    void stop() {
         kit.shutdownTestKit();
+        assertThat(simulation.failures()).isEmpty();
         assertThat(simulation.injections())
                 .extracting(Injection::target)
                 .noneMatch(target -> target.endsWith("/user") || target.contains("testProbe"));
@@ -60,7 +72,7 @@ class NoFalseAlarmsTest {
                 .toCompletableFuture();
     }
 
-    @SimulationTest(seeds = SEEDS)
+    @SimulationTest(seeds = SEEDS, failOnFindings = true)
     void anActorsAskDoesNotTimeOutInAShortWait() {
         var echo = echo(Duration.ZERO);
         kit.spawn(Behaviors.<String>setup(asker -> {
@@ -76,8 +88,9 @@ class NoFalseAlarmsTest {
     }
 
     @Tag("full")
-    @SimulationTest(seeds = SEEDS)
-    void theTestsAsksDoNotTimeOut(Simulation simulation) throws Exception {
+    @SimulationTest(seeds = SEEDS, failOnFindings = true)
+    void theTestsAsksDoNotTimeOut(SimulationSettings settings) throws Exception {
+        startWithoutPauses(settings);
         var echo = echo(ofMillis(2_990));
 
         assertThat(ask(echo).join()).isEqualTo("pong");
@@ -91,8 +104,9 @@ class NoFalseAlarmsTest {
     }
 
     @Tag("full")
-    @SimulationTest(seeds = SEEDS)
-    void aTimerFiresInTheSameWaitAsWithoutDelays() {
+    @SimulationTest(seeds = SEEDS, failOnFindings = true)
+    void aTimerFiresInTheSameWaitAsWithoutDelays(SimulationSettings settings) {
+        startWithoutPauses(settings);
         echo(ofSeconds(60)).tell(probe.ref());
         echo(ofSeconds(61)).tell(probe.ref());
 
@@ -103,8 +117,9 @@ class NoFalseAlarmsTest {
     }
 
     @Tag("full")
-    @SimulationTest(seeds = SEEDS)
-    void delaysDoNotAddUpBeyondARepeatedWait() {
+    @SimulationTest(seeds = SEEDS, failOnFindings = true)
+    void delaysDoNotAddUpBeyondARepeatedWait(SimulationSettings settings) {
+        startWithoutPauses(settings);
         var echo = echo(ofSeconds(10));
         var heard = new ArrayList<String>();
 
@@ -119,8 +134,8 @@ class NoFalseAlarmsTest {
         probe.awaitAssert(ofMillis(2_200), () -> assertThat(answer).isDone());
     }
 
-    @SimulationTest(seeds = SEEDS)
-    void aPauseFromAnEarlierWaitEndsInTime(Simulation simulation) throws InterruptedException {
+    @SimulationTest(seeds = SEEDS, failOnFindings = true)
+    void aPauseFromAnEarlierWaitEndsInTime() throws InterruptedException {
         var latch = new CountDownLatch(1);
         var other = kit.spawn(Behaviors.<String>receiveMessage(any -> {
             latch.countDown();
@@ -135,8 +150,8 @@ class NoFalseAlarmsTest {
     }
 
     @Tag("full")
-    @SimulationTest(seeds = 4 * SEEDS)
-    void aTimerThatTickedDuringAPauseStillSeesWhatTheTestDoesNext(Simulation simulation) {
+    @SimulationTest(seeds = 4 * SEEDS, failOnFindings = true)
+    void aTimerThatTickedDuringAPauseStillSeesWhatTheTestDoesNext() {
         var batch = new ArrayList<String>();
         var batcher = kit.spawn(Behaviors.<String>withTimers(timers -> {
             timers.startTimerWithFixedDelay("flush", ofSeconds(1));
@@ -164,7 +179,7 @@ class NoFalseAlarmsTest {
     }
 
     @Tag("full")
-    @SimulationTest(seeds = 4 * SEEDS)
+    @SimulationTest(seeds = 4 * SEEDS, failOnFindings = true)
     void aTimerThatAkkaCausesIsNotPostponedBehindTheTest() {
         var isRequested = new AtomicBoolean();
         var echo = echo(ofMillis(20));
@@ -189,8 +204,9 @@ class NoFalseAlarmsTest {
     }
 
     @Tag("full")
-    @SimulationTest(seeds = SEEDS)
-    void tickCountsAndTheTimeAreExactAfterEachRun(Simulation simulation) {
+    @SimulationTest(seeds = SEEDS, failOnFindings = true)
+    void tickCountsAndTheTimeAreExactAfterEachRun(SimulationSettings settings) {
+        startWithoutPauses(settings);
         var ticks = new ArrayList<String>();
         for (var name : List.of("left", "right")) {
             kit.spawn(

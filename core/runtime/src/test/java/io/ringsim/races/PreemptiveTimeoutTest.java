@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 
 @Tag("agent")
 class PreemptiveTimeoutTest {
-    @SimulationTest(seeds = 8) // a pause of over a second is a finding
+    @SimulationTest(seeds = 8, failOnFindings = true)
     void theTimeoutIsVirtualInASimulation(Simulation simulation) {
         var reply = new CompletableFuture<String>();
         simulation
                 .start("slow", Behaviors.<String>receiveMessage(text -> {
-                    var unused = reply.completeOnTimeout(text, 59, TimeUnit.SECONDS);
+                    var unused = reply.completeOnTimeout(text, 45, TimeUnit.SECONDS); // pauses add up to 12 s
                     return Behaviors.same();
                 }))
                 .tell("done");

@@ -6,6 +6,7 @@ import io.ringsim.runtime.Delays;
 import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.TestTier;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +60,8 @@ class RacesTest {
     @ParameterizedTest
     @MethodSource("races")
     void isNotFoundInTheFixedProgram(Race race) {
-        assertThat(LongStream.rangeClosed(1, Math.max(3, COUNTED)).filter(seed -> isLost(race, seed, true)))
+        assertThat(LongStream.rangeClosed(1, Math.max(TestTier.choose(3, ENOUGH), COUNTED))
+                        .filter(seed -> isLost(race, seed, true)))
                 .isEmpty();
     }
 

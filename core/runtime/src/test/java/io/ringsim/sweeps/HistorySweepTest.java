@@ -56,7 +56,7 @@ class HistorySweepTest {
         return history;
     }
 
-    @SimulationTest(seeds = 20)
+    @SimulationTest(seeds = 20, failOnFindings = true)
     void aCorrectCounterPassesDespiteTimeouts(Simulation simulation) {
         runTwoClients(simulation, Integer.MAX_VALUE).assertLinearizable();
     }

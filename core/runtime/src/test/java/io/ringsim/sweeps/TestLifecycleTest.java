@@ -102,7 +102,7 @@ class TestLifecycleTest {
             kit.shutdownTestKit();
         }
 
-        @SimulationTest(seeds = 3)
+        @SimulationTest(seeds = 3, failOnFindings = true)
         void isSimulated(Simulation simulation) {
             simulation.always("ends before the cleanup", () -> simulation.isRunning(kit.system()));
             echo(kit);
@@ -116,7 +116,7 @@ class TestLifecycleTest {
                 second = simulation.start("second", Behaviors.empty());
             }
 
-            @SimulationTest(seeds = 2)
+            @SimulationTest(seeds = 2, failOnFindings = true)
             void isSimulated(Simulation simulation) {
                 echo(kit);
 
