@@ -2,12 +2,14 @@ package io.ringsim.ring;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
 
@@ -19,7 +21,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class NaiveReplicas {
     private final TokenRing ring;
-    private final List<Location> locations;
+    private final Map<String, Integer> nodeCountByDatacenter = new HashMap<>();
+    private final Map<String, Set<Location>> racksByDatacenter = new HashMap<>();
     private final List<Token> tokens = new ArrayList<>();
 
     /** The owners of the sorted tokens, listed twice in a row, so that a walk that wraps around is a sublist. */
@@ -27,9 +30,13 @@ public final class NaiveReplicas {
 
     private NaiveReplicas(TokenRing ring) {
         this.ring = ring;
-        this.locations = ring.nodes().stream().map(ring::location).toList();
         var sorted = new ArrayList<Map.Entry<Token, NodeId>>();
         for (var member : ring.members()) {
+            var datacenter = member.location().datacenter();
+            nodeCountByDatacenter.merge(datacenter, 1, Integer::sum);
+            racksByDatacenter
+                    .computeIfAbsent(datacenter, any -> new HashSet<>())
+                    .add(member.location());
             for (var token : member.tokens()) {
                 sorted.add(Map.entry(token, member.node()));
             }
@@ -152,11 +159,9 @@ public final class NaiveReplicas {
         for (var entry : factors.entrySet()) {
             var datacenter = entry.getKey();
             int factor = entry.getValue();
-            var local = locations.stream()
-                    .filter(location -> location.datacenter().equals(datacenter))
-                    .toList();
-            vacanciesByDatacenter.put(datacenter, Math.min(factor, local.size()));
-            rackRepeatsLeft.put(datacenter, factor - new HashSet<>(local).size());
+            var racks = racksByDatacenter.getOrDefault(datacenter, Collections.emptySet());
+            vacanciesByDatacenter.put(datacenter, Math.min(factor, nodeCountByDatacenter.getOrDefault(datacenter, 0)));
+            rackRepeatsLeft.put(datacenter, factor - racks.size());
         }
 
         for (var node : walk) {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,6 +52,7 @@ public final class TokenRing {
     private volatile @Nullable ReplicasByPosition lastUsedReplicas;
     private final IdentityHashMap<List<NodeId>, List<NodeId>> absentMembersByList = new IdentityHashMap<>(2);
     private volatile int @Nullable [][] positionsByOwner;
+    private volatile Map.@Nullable Entry<NodeId, TokenRing> lastRemoval;
     private int hash;
 
     private TokenRing(
@@ -210,7 +212,13 @@ public final class TokenRing {
      * @param node the node to remove; ignored if it is not a member
      */
     public TokenRing without(NodeId node) {
-        return without(List.of(node));
+        // Every node plans a removal, and the nodes of a simulation share their ring.
+        var cached = lastRemoval;
+        if (cached == null || !cached.getKey().equals(node)) {
+            cached = Map.entry(node, without(List.of(node)));
+            lastRemoval = cached;
+        }
+        return cached.getValue();
     }
 
     /**

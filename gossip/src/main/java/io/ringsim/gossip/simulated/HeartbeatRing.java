@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 
 /** The heartbeat ring, in which each node monitors the nodes that follow it. It is unrelated to the token ring. */
 public final class HeartbeatRing {
@@ -14,7 +17,7 @@ public final class HeartbeatRing {
     }
 
     /** The places of all nodes, in ring order. */
-    private final List<Place> places = new ArrayList<>();
+    private final NavigableSet<Place> places = new TreeSet<>(Place.ORDER);
 
     private final List<Place> placeByNode = new ArrayList<>();
 
@@ -23,7 +26,7 @@ public final class HeartbeatRing {
         long hash = node.value().hashCode() * 0x9E3779B97F4A7C15L;
         var place = new Place(hash ^ (hash >>> 29), placeByNode.size());
         placeByNode.add(place);
-        places.add(indexOf(place), place);
+        places.add(place);
     }
 
     /**
@@ -33,9 +36,10 @@ public final class HeartbeatRing {
     public List<Integer> receivers(int sender, BitSet members, BitSet down, int count) {
         var receivers = new ArrayList<Integer>();
         int reachable = 0;
-        int start = indexOf(placeByNode.get(sender));
+        var place = placeByNode.get(sender);
         for (int i = 1; i < places.size() && reachable < count; i++) {
-            int next = places.get((start + i) % places.size()).number();
+            place = Objects.requireNonNullElseGet(places.higher(place), places::first);
+            int next = place.number();
             boolean isSkipped = down.get(next) && receivers.size() >= count;
             if (members.get(next) && !isSkipped) {
                 receivers.add(next);
@@ -43,20 +47,5 @@ public final class HeartbeatRing {
             }
         }
         return receivers;
-    }
-
-    /** Returns the position of a place in the ring, or the position at which to insert it. */
-    private int indexOf(Place place) {
-        int low = 0;
-        int high = places.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (Place.ORDER.compare(places.get(middle), place) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 }

@@ -15,6 +15,7 @@ import io.ringsim.storage.sized.DiskForecast;
 import io.ringsim.storage.sized.SizedRing;
 import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.TableShape;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,7 +131,8 @@ public final class NodeDisks {
         var settings = nodeSettings.storage();
         var queue = new DiskQueue(
                 settings.readBytesPerSecond(), simulation.randomness().fork("disk queue of " + node));
-        var nodeStorage = settings.withCapacity(settings.capacityOf(node));
+        // Each copy of the settings would otherwise copy the capacities of all nodes.
+        var nodeStorage = settings.withCapacities(Collections.emptySortedMap()).withCapacity(settings.capacityOf(node));
         var disk = new SizedNodeDisk(sized.newDisk(node, store, queue, nodeStorage), nodeStorage, simulation.clock());
         if (!hasEngine) {
             return disk;

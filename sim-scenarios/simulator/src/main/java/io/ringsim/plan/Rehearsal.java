@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,7 @@ public record Rehearsal(
     /** Returns a copy with the shortages that {@link DiskBounds} finds on the given disks. */
     Rehearsal boundedOn(Model.Disk disk, LoadedRing ring) {
         var capacities = new TreeMap<>(disk.capacities());
-        capacities.keySet().retainAll(change.scenario().nodes());
+        capacities.keySet().retainAll(new HashSet<>(change.scenario().nodes()));
         var model = change.scenario()
                 .model()
                 .withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities));
