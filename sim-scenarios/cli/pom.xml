@@ -99,6 +99,11 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-testkit-typed_${ringsim.scala.binary}</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
