@@ -91,7 +91,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     @Override
     @API(status = API.Status.INTERNAL)
     public TokenRing ringAfter(TokenRing ring) {
-        return ring.with(node, location, tokens);
+        return ring.withTakeover(node, location, tokens);
     }
 
     @Override

@@ -73,7 +73,7 @@ public record Move(NodeId node, Token token) implements Request {
     @Override
     @API(status = API.Status.INTERNAL)
     public TokenRing ringAfter(TokenRing ring) {
-        return ring.with(node, ring.location(node), List.of(token));
+        return ring.withTakeover(node, ring.location(node), List.of(token));
     }
 
     @Override

@@ -193,7 +193,8 @@ public final class TokenRing {
     /**
      * Returns a ring in which the node has taken the tokens from their owners. An owner left without tokens is removed.
      */
-    TokenRing withTakeover(NodeId node, Location location, Collection<Token> takenTokens) {
+    @API(status = API.Status.INTERNAL)
+    public TokenRing withTakeover(NodeId node, Location location, Collection<Token> takenTokens) {
         var ring = this;
         for (var token : takenTokens) {
             var owner = ring.holder(token);

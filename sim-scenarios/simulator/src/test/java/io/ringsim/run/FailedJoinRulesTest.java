@@ -66,6 +66,31 @@ class FailedJoinRulesTest {
         assertThat(last(run).sessions().size() == 4).isEqualTo(streamsAll);
     }
 
+    /** Cassandra checks the tokens only when an operation starts, so the slower node continues (CASSANDRA-16364). */
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        5.0 | 16 | n5 | n6 | do: bootstrap         | COMPLETED
+        2.1 | 1  | n1 | n3 | do: move, token: "42" | INCOMPLETE
+        """)
+    void anOperationContinuesIfAnotherNodeTakesItsTokensWhileItStreams(
+            String profile, int tokens, String fast, String slow, String step, Outcome ofSlow) {
+        var scenario = read(
+                RING.formatted(profile).replace("tokens: 16", "tokens: " + tokens) + """
+            timeline:
+              - { at: 10s, node: %2$s, %1$s }
+              - { at: 10s, node: %3$s, %1$s }
+              - { at: 11s, node: %3$s, fault: bandwidth, rate: 50KiB/s }
+            """.formatted(step, fast, slow));
+
+        var run = new RingRunner().run(scenario, 42, RunListener.SILENT);
+
+        assertThat(run.operations())
+                .as(run.reason())
+                .extracting(OperationRun::outcome)
+                .containsExactly(Outcome.COMPLETED, ofSlow);
+    }
+
     @ParameterizedTest
     @CsvSource({"2.1, true", "3.11, false", "4.1, false"})
     void aRestartedJoinerBootstrapsByItself(String profile, boolean streamsAll) {

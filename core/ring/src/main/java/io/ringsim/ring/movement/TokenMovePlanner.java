@@ -81,15 +81,18 @@ final class TokenMovePlanner {
         return RangeMovement.combine(node, List.of(new RangeMovement(node, outgoing, List.of(), List.of()), fetchPlan));
     }
 
-    /** Returns the ring after all pending decommissions and moves have completed. */
+    /**
+     * Returns the ring after all pending decommissions and moves have completed. Of two moves to one token, the later
+     * one wins, as in Cassandra's {@code TokenMetadata.cloneAfterAllSettled}.
+     */
     private static TokenRing settledRing(RingView view, NodeId node, Token token) {
         var ring = view.ringAfterAllLeft();
         for (var mover : view.moving().entrySet()) {
             if (!mover.getKey().equals(node) && ring.isMember(mover.getKey())) {
-                ring = ring.with(mover.getKey(), ring.location(mover.getKey()), List.of(mover.getValue()));
+                ring = ring.withTakeover(mover.getKey(), ring.location(mover.getKey()), List.of(mover.getValue()));
             }
         }
-        return ring.with(node, view.location(node), List.of(token));
+        return ring.withTakeover(node, view.location(node), List.of(token));
     }
 
     private static List<TokenRange> subtract(List<TokenRange> ranges, List<TokenRange> others) {
