@@ -55,6 +55,7 @@ class RecipesTest {
         for (long seed = 1; seed <= Long.getLong("ringsim.recipe.crashes", 1); seed++) {
             var crashed = new RingRunner().run(withCrash(recipe, plain, seed), seed, RunListener.SILENT);
 
+            assertThat(crashed.outcome()).as(crashed.reason()).isNotEqualTo(RunResult.Verdict.UNDECIDED);
             assertThat(crashed.invariants())
                     .as("seed %d", seed)
                     .filteredOn(RunResult.InvariantRun::failsRun)

@@ -2,7 +2,7 @@ package io.ringsim.run;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
 import io.ringsim.file.ScenarioDirectory;
@@ -22,7 +22,6 @@ import io.ringsim.streaming.StreamMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -38,12 +37,12 @@ class ShippedScenariosOnHostsTest {
 
     private static final String ON_HOSTS = "membership=akka-cluster";
 
-    /** The scenarios that cannot run on hosts, and why. */
-    private static final Map<String, String> SKIPPED = Map.of(
-            "long-absence.yaml", "it lasts for days, and every heartbeat of Akka Cluster is simulated",
-            "bootstrap-under-faults.yaml", "it waits two hours to resume a bootstrap, which a host resumes by itself",
-            "stale-coordinator-ringsim.yaml", "it drops CLUSTER_DELTA messages, which hosts do not send",
-            "evicted-joiner-ringsim.yaml", "it drops CLUSTER_HEARTBEAT messages, which hosts do not send");
+    /** These scenarios wait for hours or days, and hosts simulate every heartbeat of Akka Cluster. */
+    private static final List<String> TOO_LONG = List.of("long-absence.yaml", "bootstrap-under-faults.yaml");
+
+    /** These scenarios drop messages of the membership model, which hosts do not send. */
+    private static final List<String> REJECTED =
+            List.of("stale-coordinator-ringsim.yaml", "evicted-joiner-ringsim.yaml");
 
     /** The messages that show how file content travels. */
     private static final class Transports implements RunListener, NetworkObserver {
@@ -81,6 +80,7 @@ class ShippedScenariosOnHostsTest {
 
     private static Stream<Named<Path>> ofDefaultProfile(Stream<Path> files, Path base) {
         return files.filter(file -> read(file, List.of()).membership() == MembershipKind.CLUSTER)
+                .filter(file -> TOO_LONG.stream().noneMatch(file::endsWith))
                 .map(file -> named(base.relativize(file).toString().replace('\\', '/'), file));
     }
 
@@ -90,8 +90,6 @@ class ShippedScenariosOnHostsTest {
 
     private static RunResult runOnHosts(Path file) {
         var transports = new Transports();
-        var reason = SKIPPED.getOrDefault(file.getFileName().toString(), "");
-        assumeFalse(!reason.isEmpty(), reason);
         var scenario = read(file, List.of(ON_HOSTS));
         var run = new RingRunner().run(scenario, scenario.seed(), transports);
         assertThat(transports.chunks)
@@ -141,6 +139,10 @@ class ShippedScenariosOnHostsTest {
     @ParameterizedTest
     @MethodSource({"examples", "suites"})
     void aShippedScenarioHasItsOutcomeOnHosts(Path file) {
+        if (REJECTED.stream().anyMatch(file::endsWith)) {
+            assertThatThrownBy(() -> runOnHosts(file)).hasMessageContaining("only membership cluster sends");
+            return;
+        }
         var run = runOnHosts(file);
 
         // The tutorial shows a failed expectation with this scenario.

@@ -17,6 +17,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.PowerLostException;
 import io.ringsim.storage.disk.SimulatedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -283,7 +284,7 @@ class SSTableFaultsTest {
                     SSTableRoundTripTest.write(disk, source, partitions);
                     finished = true;
                 } catch (IOException lost) {
-                    assertThat(lost).isNotNull();
+                    assertThat(lost).isInstanceOf(PowerLostException.class);
                 }
                 var after = disk.crash(Randomness.of(seed).fork("crash at " + at));
                 SSTableFiles.cleanTemporary(after, "data");
@@ -319,7 +320,7 @@ class SSTableFaultsTest {
                 try {
                     reader.release();
                 } catch (UncheckedIOException lost) {
-                    assertThat(lost).isNotNull();
+                    assertThat(lost).hasCauseInstanceOf(PowerLostException.class);
                 }
                 var after = disk.crash(Randomness.of(seed).fork("crash at " + at));
                 SSTableFiles.cleanTemporary(after, "data");

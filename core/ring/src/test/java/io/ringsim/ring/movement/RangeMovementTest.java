@@ -186,6 +186,7 @@ class RangeMovementTest {
 
     @Test
     void fetchesFromTheNearestThatIsAlive() {
+        int fetched = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             var random = Rings.random(seed);
             var before = Rings.any(random);
@@ -213,8 +214,10 @@ class RangeMovementTest {
                         .isEqualTo(Proximity.BY_LOCATION
                                 .sort(JOINER, candidates, after::location)
                                 .get(0));
+                fetched++;
             }
         }
+        assertThat(fetched).isGreaterThan(SEEDS);
     }
 
     @Test

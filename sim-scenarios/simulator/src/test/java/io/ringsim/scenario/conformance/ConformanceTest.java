@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,23 +25,49 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares simulated runs with the recordings of real Cassandra 5.0.5 rings in {@code recordings/}, whose README
- * describes the files. A recording agrees if at most two of the seeds 1 to 20 disagree.
+ * describes the files. A recording agrees if each of the seeds 1 to 20 does.
  */
 @Tag("seeds")
 class ConformanceTest {
     private static final int SEEDS = 20;
-    private static final int DISAGREEING_MAX = 2;
+    private static final List<Integer> ALL_SEEDS =
+            IntStream.rangeClosed(1, SEEDS).boxed().toList();
 
-    /** Without the nightly tests, so many agreeing seeds are enough for a recording that is expected to agree. */
-    private static final int AGREEING_ENOUGH = 2;
+    /** The quantities of a recording, as a pattern of their names, of which at least one disagrees in each of the seeds. */
+    private record Difference(String recording, String quantities, List<Integer> seeds) {
+        boolean includes(String quantity) {
+            return quantity.matches(quantities);
+        }
+    }
+
+    /** The fidelity page has the reason for each difference. A change of the random sequence may change the seeds. */
+    private static final List<Difference> DIFFERENCES = List.of(
+            new Difference("conditional-writes-with-a-frozen-replica", "conditional write: errors", List.of(2)),
+            new Difference("join-in-a-rack", "peak disk use of n6", ALL_SEEDS),
+            new Difference("join-with-compaction", "peak disk use of n5", ALL_SEEDS),
+            new Difference("move", "peak disk use of n2", ALL_SEEDS),
+            new Difference("killed-decommission", ".*: (completed )?sessions|.*#2: bytes .*|rows .*", List.of(8, 11)),
+            new Difference("killed-decommission", "decommission n2: longest completed session", List.of(13)),
+            new Difference("repair-with-a-replica-down", "read: timeout", List.of(3, 7, 15, 16, 17)),
+            new Difference("removenode", "states of n4 at n1", ALL_SEEDS),
+            new Difference("removenode", "read: timeout", List.of(5, 11, 20)),
+            new Difference("removenode", "removenode n1: bytes to n3", List.of(5, 7, 9, 11, 12, 15, 17, 19, 20)),
+            // Only in seed 10 does the race end as recorded.
+            new Difference(
+                    "two-joins",
+                    "states .*",
+                    ALL_SEEDS.stream().filter(seed -> seed != 10).toList()),
+            new Difference("two-joins", "join n[67]: bytes of session 2 by size", ALL_SEEDS),
+            new Difference("two-joins", "join n7: (?!bytes of session 2).*", List.of(5, 13, 14, 19, 20)),
+            new Difference("two-joins", "join n6: (duration|longest completed session)", List.of(5, 13, 14, 19, 20)));
 
     private static final Path ROOT = Path.of(System.getProperty("ringsim.root"));
     private static final List<Recording> RECORDINGS =
             Recording.all().stream().filter(Recording::isRecorded).toList();
     private static final Comparison COMPARISON = new Comparison(RECORDINGS, List.of());
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, TestTier.choose(4, SEEDS));
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, TestTier.count(SEEDS));
     }
 
     static List<String> names() {
@@ -50,21 +77,27 @@ class ConformanceTest {
     @Tag("full")
     @ParameterizedTest
     @MethodSource("names")
-    void theFirstSeedsAgreeUnlessTheFidelityPageListsTheRecording(String name) throws IOException {
-        assertAsListed(name, AGREEING_ENOUGH);
-    }
-
-    @Tag("nightly")
-    @ParameterizedTest
-    @MethodSource("names")
-    void eighteenOfTwentySeedsAgreeUnlessTheFidelityPageListsTheRecording(String name) throws IOException {
-        assertAsListed(name, SEEDS - DISAGREEING_MAX);
+    void eachSeedAgreesExceptForItsListedDifferences(String name) {
+        var softly = new SoftAssertions();
+        for (int seed : seeds().toArray()) {
+            var pairs = COMPARISON.disagreements(Recording.named(name), seed);
+            var unlisted = new ArrayList<>(namesOf(pairs));
+            for (var listed : DIFFERENCES) {
+                if (listed.recording().equals(name) && listed.seeds().contains(seed)) {
+                    softly.assertThat(unlisted.removeIf(listed::includes))
+                            .as("seed %d still disagrees in %s", seed, listed.quantities())
+                            .isTrue();
+                }
+            }
+            softly.assertThat(unlisted).as("seed %d: %s", seed, pairs).isEmpty();
+        }
+        softly.assertAll();
     }
 
     @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"join-in-a-rack", "join-with-compaction", "move"})
-    void aRecordingThatIsListedForAPeakAgreesInAllElse(String name) {
+    void aListedPeakIsAtMostAFifthTooLow(String name) {
         assertThat(COMPARISON.disagreements(Recording.named(name), 1))
                 .singleElement()
                 .satisfies(pair -> {
@@ -76,13 +109,12 @@ class ConformanceTest {
     @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
-    void theRepairThatIsListedForItsReadTimeoutsAgreesInAllElse(long seed) {
-        assertThat(COMPARISON.disagreements(Recording.named("repair-with-a-replica-down"), seed))
-                .allSatisfy(pair -> {
-                    assertThat(pair.real().name()).isEqualTo("read: timeout");
-                    assertThat(pair.simulated().number())
-                            .isBetween(1.0, pair.real().number());
-                });
+    void theRepairWithAReplicaDownHasReadTimeoutsButNeverTooMany(long seed) {
+        assertThat(COMPARISON.pairs(Recording.named("repair-with-a-replica-down"), seed))
+                .filteredOn(pair -> pair.real().name().equals("read: timeout"))
+                .singleElement()
+                .matches(pair ->
+                        pair.agrees() || pair.simulated().number() < pair.real().number());
     }
 
     /** The dynamic snitch avoids the slower node, and therefore sends more reads to the replica that is then killed. */
@@ -94,33 +126,6 @@ class ConformanceTest {
         var comparison = new Comparison(List.of(recording), List.of(), Duration.ofMillis(3));
 
         assertThat(comparison.disagreements(recording, seed)).isEmpty();
-    }
-
-    /** Runs the seeds in order, until the result is certain or enough of them agree with an unlisted recording. */
-    private static void assertAsListed(String name, int enough) throws IOException {
-        boolean isListed = listedAsDisagreeing().contains(name);
-        int needed = isListed ? SEEDS - DISAGREEING_MAX : enough;
-        var recording = Recording.named(name);
-        var disagreeing = new ArrayList<String>();
-        int agreeing = 0;
-        for (int seed = 1; agreeing < needed && disagreeing.size() <= DISAGREEING_MAX; seed++) {
-            var differences = COMPARISON.disagreements(recording, seed);
-            if (differences.isEmpty()) {
-                agreeing++;
-            } else {
-                disagreeing.add("seed " + seed + ": " + differences);
-            }
-        }
-
-        if (isListed) {
-            assertThat(agreeing)
-                    .as("%s agrees; remove it from fidelity.md", name)
-                    .isLessThan(needed);
-        } else {
-            assertThat(disagreeing)
-                    .as("%s does not agree; fix the model, or list it in fidelity.md", name)
-                    .hasSizeLessThanOrEqualTo(DISAGREEING_MAX);
-        }
     }
 
     /** Returns the names in the first column of the page's table. */
@@ -143,6 +148,10 @@ class ConformanceTest {
         int agreeing = all.size() - listed.size();
 
         assertThat(listed).doesNotHaveDuplicates().isSubsetOf(all);
+        assertThat(listed)
+                .filteredOn(names()::contains)
+                .hasSameElementsAs(
+                        DIFFERENCES.stream().map(Difference::recording).toList());
         assertThat(Files.readAllLines(ROOT.resolve(page)))
                 .filteredOn(line -> line.contains("that agree with the simulation"))
                 .singleElement()

@@ -1,5 +1,7 @@
 package io.ringsim.scenario.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.node.Mode;
 import io.ringsim.process.RunningNode;
@@ -61,6 +63,7 @@ final class Replay {
             for (var recording : last.series()) {
                 observed.put(recording.name(), new Replay(log, run, recording, latencyAfterRestart).repeat());
             }
+            assertThat(log.ring().actorFailures()).as("seed %d", seed).isEmpty();
         }
         return observed;
     }
