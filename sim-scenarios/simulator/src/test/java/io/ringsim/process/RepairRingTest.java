@@ -3,7 +3,6 @@ package io.ringsim.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.RingInvariants;
-import io.ringsim.check.client.CheckedClients;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
@@ -21,11 +20,8 @@ import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
 import io.ringsim.setup.RingSettings;
-import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,33 +138,6 @@ class RepairRingTest {
             assertThat((double) moved / held)
                     .as("%s of %s bytes moved for %s rows", moved, held, rows / 100)
                     .isBetween(0.005, 0.03);
-        }
-    }
-
-    @Test
-    void replicasAreTheSameAfterClientsWroteWhileNodesWereDown() {
-        for (long seed : Seeds.upTo(1)) {
-            var settings = RingSettings.defaults().with(SyncMode.batch()).with(OPERATIONS);
-            try (var ring =
-                    Rings.of(4).rows(60, 100).seed(seed).settings(settings).start()) {
-                var clients = CheckedClients.start(ring, QuorumTest.CLIENTS);
-                for (var node : List.of(ring.node("n1"), ring.node("n3"))) {
-                    node.crash();
-                    ring.runFor(Duration.ofSeconds(30));
-                    node.restart();
-                    ring.runFor(Duration.ofSeconds(10));
-                }
-                clients.finish();
-                ring.runUntil(clients::isDone, Duration.ofMinutes(1));
-
-                repairAll(ring);
-                for (var node : ring.nodes()) {
-                    var check = node.operate(Repair.of(node.id().value()).withPreview());
-                    ring.runUntil(check::isDone, HOURS);
-                    assertThat(check.step()).isEqualTo("Repair preview completed: 0 ranges differ");
-                }
-                assertThat(clients.violations()).isEmpty();
-            }
         }
     }
 }

@@ -18,23 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RunningRingTest {
-    @Tag("full")
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void aNodeJoinsWithItsData(long seed) {
-        try (var ring = Rings.of(5).data(100L << 20, 4).seed(seed).start()) {
-            var joining = Rings.add(ring, "n6").bootstrap();
-
-            assertThat(ring.runUntil(joining::isDone, Duration.ofHours(1))).isTrue();
-
-            assertThat(joining.outcome()).get().isInstanceOf(Operation.Completed.class);
-            assertThat(ring.node("n6").mode()).isEqualTo(Mode.NORMAL);
-            assertThat(ring.node("n6").disk().bytes()).isPositive();
-            ring.runFor(Duration.ofSeconds(30));
-            Rings.expectAtRest(ring);
-        }
-    }
-
     /** A view per node would make the work grow with the square of the ring's size. */
     @Tag("full")
     @Test

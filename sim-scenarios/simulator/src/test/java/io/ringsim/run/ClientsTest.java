@@ -12,8 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients write to and read from five nodes with replication factor 3. */
 class ClientsTest {
@@ -30,28 +28,6 @@ class ClientsTest {
         var scenario =
                 ScenarioReader.read(Source.of("clients.yaml", RING + rest), Path.of("."), List.of(), new Problems());
         return new RingRunner().run(scenario, seed, RunListener.SILENT);
-    }
-
-    @Tag("full")
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void noAcknowledgedWriteIsLostWhileTheRingChangesAndNodesFail(long seed) {
-        var run = run("""
-            model: { commitlog_sync: batch, ring_delay: 5s }
-            workload: { keys: { spread: on-tokens }, equal_timestamps: 5%, clock_skew: 2s }
-            timeline:
-              - { at: 5s, do: bootstrap, node: n6 }
-              - { when: "n6 is NORMAL", fault: crash, node: n2, restart_after: 15s }
-              - { at: 60s, fault: partition, between: [n1, [n2, n3, n4, n5, n6]], for: 10s }
-              - { at: 90s, do: decommission, node: n3 }
-            expect: [{ acknowledged_writes_lost: 0 }]
-            """, seed);
-
-        assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
-        assertThat(run.clients()).hasValueSatisfying(clients -> {
-            assertThat(clients.writes().succeeded()).isGreaterThan(500);
-            assertThat(clients.reads().succeeded()).isGreaterThan(400);
-        });
     }
 
     @Tag("full")

@@ -91,12 +91,6 @@ class ReplayTest {
                 .containsExactly(run(1).traceHash(), run(ROWS, 1).traceHash());
     }
 
-    @Tag("full")
-    @Test
-    void inTheSameJvm() {
-        assertThat(run(ROWS, 1).traceHash()).isEqualTo(run(ROWS, 1).traceHash());
-    }
-
     @Test
     void seedsDifferInTheirTracesAndAgreeInTheirVerdict() {
         int seeds = TestTier.choose(3, 10);

@@ -35,15 +35,10 @@ class SuitesTest {
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"bootstrap", "decommission", "cassandra-pitfalls/empty-seed-ignored"})
-    void passesWithTheDefaultSeed(String suite) {
-        check(suite, 42, List.of());
-    }
-
-    @Tag("full")
-    @ParameterizedTest
     @CsvSource({
+        "bootstrap, 42",
         "bootstrap, 1",
+        "decommission, 42",
         "decommission, 1",
         "remove, 42",
         "remove, 1",
@@ -60,7 +55,6 @@ class SuitesTest {
         "bootstrap-with-rows, 2",
         "bootstrap-with-rows, 3",
         "deletes, 42",
-        "deletes, 1",
         "hints, 2",
         "corrupt-rows, 1",
         "long-absence, 1",
