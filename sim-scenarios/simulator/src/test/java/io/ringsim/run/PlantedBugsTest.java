@@ -160,9 +160,9 @@ class PlantedBugsTest {
 
     private static Optional<String> failure(Bug bug, long seed) {
         var run = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(CHAOS, seed, RunListener.SILENT);
-        return run.outcome() == RunResult.Verdict.PASSED
-                ? Optional.empty()
-                : Optional.of("seed " + seed + ": " + run.reason());
+        return run.outcome() == RunResult.Verdict.FAILED
+                ? Optional.of("seed " + seed + ": " + run.reason())
+                : Optional.empty();
     }
 
     /** Prints one table row for each named bug, or for all bugs. */
