@@ -82,6 +82,8 @@ public final class SimulatedHost implements HostDisks {
     /** The requests to join that wait for the outcome of an attempt. */
     private final List<Node.Operate> pendingJoins = new ArrayList<>();
 
+    private final List<NodeId> cancelledJoins = new ArrayList<>();
+
     private final WrongDirectories wrongDirectories;
 
     private String address;
@@ -213,11 +215,21 @@ public final class SimulatedHost implements HostDisks {
      */
     private void onJoinRequested(Node.Operate operate) {
         pendingJoins.add(operate);
+        var joiner = operate.request().node();
+        if (cancelledJoins.contains(joiner)) {
+            system().ifPresent(system -> system.tell(new RingHost.ResumeJoin(joiner, system.ignoreRef())));
+        }
         joinConfig.setRequest(operate.request());
         if (nodes.stream().allMatch(node -> node.mode() == Mode.STARTING) && hasOutdatedSettings()) {
             halt(Shutdown.KILL);
         }
         launchSoon();
+    }
+
+    /** Cancels the join of one node until its next request to join. The host's other nodes keep running. */
+    public void cancelJoin(NodeId node) {
+        cancelledJoins.add(node);
+        system().ifPresent(system -> system.tell(new RingHost.CancelJoin(node, system.ignoreRef())));
     }
 
     private boolean hasOutdatedSettings() {
@@ -503,8 +515,11 @@ public final class SimulatedHost implements HostDisks {
             boolean isPrematureRefusal = hasJustJoined && outcome instanceof Operation.Refused;
             hasJustJoined = outcome instanceof Operation.Completed;
             if (!isStopping && !isPrematureRefusal) {
+                // The host's nodes join one at a time, so a node without a source also keeps the others from joining.
+                boolean blocksHost = outcome.cause() == Operation.Cause.NO_SOURCE;
                 var answeredJoins = pendingJoins.stream()
-                        .filter(waiting -> waiting.request().node().equals(node))
+                        .filter(waiting ->
+                                blocksHost || waiting.request().node().equals(node))
                         .toList();
                 pendingJoins.removeAll(answeredJoins);
                 answeredJoins.forEach(waiting -> waiting.replyTo().tell(outcome));
@@ -519,7 +534,8 @@ public final class SimulatedHost implements HostDisks {
         @Override
         public void onStopped(NodeId node, Optional<String> problem) {
             simulation.events().schedule(0, () -> {
-                if (isStopping) {
+                boolean isRestartedByCancellation = problem.isEmpty() && cancelledJoins.contains(node);
+                if (isStopping || isRestartedByCancellation) {
                     return;
                 }
                 if (problem.isPresent()) {

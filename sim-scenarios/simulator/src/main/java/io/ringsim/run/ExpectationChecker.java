@@ -15,6 +15,7 @@ import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.DocumentedLoss;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Expectation.Finding;
 import io.ringsim.scenario.Observations;
@@ -95,6 +96,10 @@ final class ExpectationChecker implements Observations {
                 || scenario.expect().stream()
                         .anyMatch(expectation -> expectation.expectsOutcome(
                                 requested.name(), requested.operation().node(), outcome));
+    }
+
+    boolean expectsDocumentedLoss() {
+        return scenario.expect().contains(new DocumentedLoss());
     }
 
     @Override

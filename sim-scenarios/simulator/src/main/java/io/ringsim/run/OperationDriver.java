@@ -468,11 +468,18 @@ final class OperationDriver implements RingObserver {
         var attempts = failedAttempts.computeIfAbsent(step, any -> new FailedAttempts(requested));
         attempts.count++;
         attempts.last = requested;
-        if (limit.isReached(operation.startedAt())) {
+        var action = (OperatorAction) step.action();
+        if (action instanceof OperatorAction.Replace replace && limit.isFutile(replace, outcome)) {
+            if (replace.isSameNode() || !checker.expectsDocumentedLoss()) {
+                giveUp(step);
+                return;
+            }
+            preparer.withdraw(replace);
+            operator.markWithdrawn(ring.node(replace.node()));
+        } else if (limit.isReached(operation.startedAt())) {
             giveUp(step);
             return;
         }
-        var action = (OperatorAction) step.action();
         settling.addPendingRetry(step, requested.name() + " " + operation.node() + ": " + outcome.reason());
         preparer.maybeAbortAttempt(action);
         maybeRepairCorruptReplicas(operation, attempts.repairs);

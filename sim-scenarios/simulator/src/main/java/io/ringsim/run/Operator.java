@@ -38,6 +38,7 @@ final class Operator {
     private final RunningRing ring;
     private final Map<NodeId, List<Token>> joinerTokens;
     private final Set<NodeId> nodesWithAllocatedTokens = new TreeSet<>();
+    private final Set<NodeId> withdrawnNodes = new TreeSet<>();
     private final Supplier<TokenAllocator> allocatorFactory;
     private final Scenario scenario;
 
@@ -135,7 +136,7 @@ final class Operator {
         boolean isReplacedNodeGone = action instanceof OperatorAction.Replace replace
                 && isAbandoned(replace.dead(), isNonMember)
                 && isNonMember.test(replace.dead());
-        if (isReplacedNodeGone || isAbandoned(action.node(), isNonMember)) {
+        if (isReplacedNodeGone || withdrawnNodes.contains(action.node()) || isAbandoned(action.node(), isNonMember)) {
             return true;
         }
         if (members.filter(tokenRing -> isCompletedMove(action, tokenRing)).isPresent()) {
@@ -144,6 +145,11 @@ final class Operator {
         return ring.find(action.node())
                 .filter(node -> isInTargetState(node, action))
                 .isPresent();
+    }
+
+    /** Ends the retries of all operations on a new node that the operator has discarded. */
+    void markWithdrawn(RunningNode node) {
+        node.nodesInProcess().forEach(hosted -> withdrawnNodes.add(hosted.id()));
     }
 
     private static boolean isCompletedMove(OperatorAction action, TokenRing members) {

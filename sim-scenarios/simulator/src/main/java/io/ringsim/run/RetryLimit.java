@@ -1,10 +1,15 @@
 package io.ringsim.run;
 
 import io.ringsim.check.operation.HangDetector;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.scenario.OperatorAction;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -60,5 +65,31 @@ final class RetryLimit {
         return attemptStart.compareTo(since) > 0
                 && ring.now().minus(since).compareTo(hangs.maxSilence()) >= 0
                 && !mayAwaitOther;
+    }
+
+    /** Returns whether a replacement has found no source, and all members agree that it cannot have one. */
+    boolean isFutile(OperatorAction.Replace replace, Operation.Outcome outcome) {
+        if (outcome.cause() != Operation.Cause.NO_SOURCE) {
+            return false;
+        }
+        var members = ring.nodeStates().stream()
+                .filter(state -> state.mode() == Mode.NORMAL)
+                .toList();
+        return !members.isEmpty() && members.stream().allMatch(state -> hostsAllReplicas(replace.dead(), state));
+    }
+
+    /** Returns whether a node's host has all replicas of a range. A single replica is replaced without its data. */
+    private boolean hostsAllReplicas(NodeId node, Node.State view) {
+        var host =
+                ring.node(node).nodesInProcess().stream().map(RunningNode::id).toList();
+        for (var keyspace : view.keyspaces()) {
+            for (var token : view.ring().tokens()) {
+                var replicas = keyspace.replication().replicas(view.ring(), token);
+                if (replicas.size() > 1 && host.containsAll(replicas)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

@@ -79,12 +79,24 @@ final class RetryPreparer {
                 logAndInject(new Crash(node, /* restartAfter= */ Optional.empty()), node);
             }
         } else if (mustWaitForDeadMember(failedAction)) {
-            if (isIdleIn(node, Mode.JOINING) || (isIdleIn(node, Mode.STARTING) && hasBegunToJoin(failedAction))) {
+            if (ring.find(node).filter(RetryPreparer::joinsBesideMember).isPresent()) {
+                maybeCancelJoin(ring.node(node));
+            } else if (isIdleIn(node, Mode.JOINING)
+                    || (isIdleIn(node, Mode.STARTING) && hasBegunToJoin(failedAction))) {
                 stoppedNodes.add(node);
                 logAndInject(new Crash(node, /* restartAfter= */ Optional.empty()), node);
             } else if (isIdleIn(node, Mode.LEAVING)) {
                 logAndInject(new Crash(node, Optional.of(RESTART_DELAY)), node);
             }
+        }
+    }
+
+    /** Discards the new host of a replacement that has no source, and starts the dead host again. */
+    void withdraw(OperatorAction.Replace replace) {
+        if (!ring.node(replace.node()).hasLostDisk()) {
+            log.logAddedStep("start", replace.dead(), "its host has all replicas of a range, and cannot be replaced");
+            faults.injectForOperator(new Crash(Crash.Kind.LOSE_DISK, List.of(replace.node()), Optional.empty()));
+            faults.injectForOperator(new Start(replace.dead()));
         }
     }
 
@@ -125,6 +137,22 @@ final class RetryPreparer {
                         .filter(state ->
                                 state.knowledge().placementOf(node.id()).isEmpty())
                         .isPresent();
+    }
+
+    /** Returns whether a new node's host has a member. The replacement may need that member, so the host must not stop. */
+    private static boolean joinsBesideMember(RunningNode node) {
+        return node.host().isPresent()
+                && !node.ownsTokens()
+                && node.nodesInProcess().stream().anyMatch(RunningNode::ownsTokens);
+    }
+
+    private void maybeCancelJoin(RunningNode node) {
+        var pendingJoin =
+                ring.peekState(node).flatMap(state -> state.knowledge().placementOf(node.id()));
+        if (pendingJoin.isPresent() && isIdleIn(node.id(), Mode.JOINING)) {
+            log.logAddedStep("cancel-join", node.id(), "the failed operation cannot be retried otherwise");
+            node.host().orElseThrow().cancelJoin(node.id());
+        }
     }
 
     private static boolean isIdle(RunningNode node) {

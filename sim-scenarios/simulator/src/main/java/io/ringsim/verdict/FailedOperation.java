@@ -105,6 +105,7 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
                     case DISK_FAILED, CORRUPT_TRANSFER, STALLED, UNREACHABLE, METADATA_REJECTED ->
                         "end the fault (for, restart_after, heal)" + retry;
                     case NODE_DOWN -> "bring " + culprit + " back (restart_after, for) or replace it" + retry;
+                    case NO_SOURCE -> "bring a replica of the range back with its disk (restart_after, for)";
                     case CONCURRENT_CHANGE, RANGES_MOVING, RING_MISMATCH ->
                         "add after: previous or retry: 30s to the step";
                     default -> null;

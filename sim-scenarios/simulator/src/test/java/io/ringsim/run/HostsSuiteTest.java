@@ -420,6 +420,97 @@ class HostsSuiteTest {
                 .containsExactly("replace");
     }
 
+    /** Found by seed 20 of the suite: the first node retried without end, and the second one hung. */
+    @ParameterizedTest
+    @CsvSource({"n7, n8", "n3, n4"})
+    void theReplacementOfAHostWithAllReplicasEndsAtItsFirstRefusal(String first, String second) {
+        var run = run(replacement("r1", first, second, "[]"), 1);
+
+        assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::outcome)
+                .containsExactly(Expectation.Outcome.FAILED, Expectation.Outcome.FAILED);
+        var failure = check(run, Check.OPERATIONS_COMPLETE).findings().get(0).operation();
+        assertThat(failure.orElseThrow().toString()).contains("replace", "has no source", "n3", "n4");
+        assertThat(failure.orElseThrow().remedy(true, false)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r1         | [{ documented_data_loss: true }, { operation: replace n7, outcome: failed }, { node: n3, state: NORMAL }]
+            r1, r2, r3 | [{ documented_data_loss: true }, { node: n7, state: NORMAL }, { node: n8, state: NORMAL }]
+            """)
+    void aSweepStartsADeadHostAgainOnlyIfItHasAllReplicas(String racks, String expectations) {
+        var run = run(replacement(racks, "n7", "n8", expectations), 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    /** Found by seed 20 of the suite: a decommission made the node pending, and a check took it for a healthy replica. */
+    @Test
+    void aNodeThatReplacesItselfCountsAsDownEvenIfItIsPending() {
+        var run = run(parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { nodes_per_host: 2, datacenters: { dc1: { nodes: 6, racks: [r1], num_tokens: 4 } } }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 2 }, tables: { orders: { rows: 20, row: 9B } } }
+            model: { ring_delay: 2s }
+            workload: { transport: cql, clients: 1, rate: 2/s, for: 2m30s }
+            timeline:
+              - { at: 1s, fault: kill, node: n3 }
+              - { at: 15s, do: replace, dead: n3, node: n3 }
+              - { at: 15s, do: replace, dead: n4, node: n4 }
+              - { at: 40s, do: decommission, node: n5 }
+            expect:
+              - { operation: replace n3, outcome: failed }
+              - { operation: replace n4, outcome: failed }
+              - { operation: decommission n5, outcome: failed }
+              - { documented_data_loss: true }
+            """), 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    /** Found by seed 27 of the suite: the operator stopped the whole host, whose member then blocked the replacement. */
+    @Test
+    void aHalfJoinedHostKeepsRunningWhileADeadHostIsReplaced() {
+        var run = run(parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { nodes_per_host: 2, datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3], num_tokens: 4 } } }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 20, row: 9B } } }
+            model: { ring_delay: 2s }
+            timeline:
+              - { at: 1s, do: bootstrap, node: n7, rack: r2, retry: 10s }
+              - { at: 1s, do: bootstrap, node: n8, rack: r2, retry: 10s }
+              - { when: "n7 is NORMAL", fault: kill, node: n3 }
+              - { at: 30s, do: replace, dead: n3, node: n9, retry: 10s }
+              - { at: 30s, do: replace, dead: n4, node: n10, retry: 10s }
+            expect: [{ operation: bootstrap n8, outcome: failed }, { node: n8, state: NORMAL }, { node: n10, state: NORMAL }]
+            """), 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.faults()).extracting(fault -> fault.fault()).containsOnly("kill");
+    }
+
+    private static Scenario replacement(String racks, String first, String second, String expectations) {
+        return parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { nodes_per_host: 2, datacenters: { dc1: { nodes: 6, racks: [%s], num_tokens: 4 } } }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 2 }, tables: { orders: { rows: 20, row: 9B } } }
+            model: { ring_delay: 2s }
+            timeline:
+              - { at: 1s, fault: kill, node: n3 }
+              - { at: 15s, do: replace, dead: n3, node: %s, retry: 10s }
+              - { at: 15s, do: replace, dead: n4, node: %s, retry: 10s }
+            expect: %s
+            """.formatted(racks, first, second, expectations));
+    }
+
     @Test
     void eachNodeOfANewHostReplacesItsOwnDeadNode() {
         var scenario = parse("""

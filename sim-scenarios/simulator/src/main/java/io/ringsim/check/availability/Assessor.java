@@ -10,6 +10,7 @@ import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
@@ -222,8 +223,14 @@ final class Assessor {
         long statesMarkingUp = states.stream()
                 .filter(state -> state.knowledge().alive(coordinator).test(replica))
                 .count();
-        boolean acceptsRequests =
-                hasRole(replica, NodeRole.SERVING, began) || (isPending && hasRole(replica, NodeRole.JOINING, began));
+        // A node that replaces itself counts as down, even if the change of another node makes it pending.
+        boolean isHibernating = states.get(0)
+                .knowledge()
+                .placementOf(replica)
+                .filter(placement -> placement.status() == Status.HIBERNATE)
+                .isPresent();
+        boolean acceptsRequests = hasRole(replica, NodeRole.SERVING, began)
+                || (isPending && !isHibernating && hasRole(replica, NodeRole.JOINING, began));
         boolean canServe = acceptsRequests
                 && !health.isAffected(replica, began)
                 && !health.isAffected(coordinator, replica, began);

@@ -54,6 +54,11 @@ final class GeneratedSteps {
                         && operation.node().equals(node));
     }
 
+    boolean hasSelfReplacement() {
+        return steps.stream()
+                .anyMatch(step -> step.action() instanceof OperatorAction.Replace replace && replace.isSameNode());
+    }
+
     boolean hasTopologyChange() {
         return steps.stream()
                 .anyMatch(step -> step.action() instanceof OperatorAction action && action.changesTopology());

@@ -275,7 +275,10 @@ public final class OperationGenerator {
         var factor = Long.toString(
                 Math.min(random.pick(List.of(2, 3, higherFactor, higherFactor)), ring.countMembersIn(datacenter)));
         String option = hasFactorPerDatacenter ? datacenter : REPLICATION_FACTOR_OPTION;
-        if (factor.equals("1") || !options.containsKey(option)) {
+        // A host that replaces itself erases its disk, and could have all replicas after the change.
+        boolean mayEraseAllReplicas =
+                Integer.parseInt(factor) <= scenario.ring().hosting().nodesPerHost() && steps.hasSelfReplacement();
+        if (factor.equals("1") || mayEraseAllReplicas || !options.containsKey(option)) {
             return;
         }
 
@@ -395,7 +398,8 @@ public final class OperationGenerator {
     /**
      * Adds the crash of a member and its replacement. The replacement may fail because the member has not joined yet,
      * the new node is in another rack, or the sources are dead too. In those cases a removal of the member is added as
-     * a fallback, and if a removal is not possible either, nothing is added.
+     * a fallback, and if a removal is not possible either, nothing is added. Only the run can tell whether a host has
+     * all replicas of a range; {@link io.ringsim.scenario.DocumentedLoss} expects the refusal to replace such a host.
      */
     private void maybeAddReplacement(Duration at, RingSpec.Node dead) {
         var location = dead.location();
@@ -407,12 +411,14 @@ public final class OperationGenerator {
         }
         boolean isCertainToSucceed =
                 location.equals(dead.location()) && !steps.isOperated(dead.node()) && !ring.hasDeadNodes();
-        if ((!isCertainToSucceed && !canFallBackToRemoval) || ring.mayHaveAllReplicasOnOneHost()) {
+        if (!isCertainToSucceed && !canFallBackToRemoval) {
             return;
         }
         ring.removeMember(dead);
         var replaceTime = addPermanentCrash(dead.node(), at);
-        var firstNode = isCertainToSucceed && random.nextBoolean() ? dead.node() : ring.addProcess();
+        // A replacement of itself erases the disk, which no replication factor survives if it has all replicas.
+        boolean keepsName = isCertainToSucceed && random.nextBoolean() && !ring.mayHaveAllReplicasOnOneHost();
+        var firstNode = keepsName ? dead.node() : ring.addProcess();
         var successor = new RingSpec.Node(firstNode, location, dead.numTokens(), dead.tokens());
 
         // Each node of the new process replaces the node at the same position in the dead process.
