@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shows the effect of {@code ConcurrentReads} and {@code ConcurrentWrites}. */
+@Tag("full")
 class ConcurrencyLimitsTest {
     private static final int REQUESTS = 6;
 

@@ -20,6 +20,7 @@ import io.ringsim.streaming.StreamMessage.Retry;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -311,6 +312,7 @@ class FailingSessionsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aCancelledPlanFailsEachOfItsSessionsAtBothEnds() {
         try (var ring = StreamRing.seeded(15)) {

@@ -15,8 +15,10 @@ import io.ringsim.probe.Assertion;
 import io.ringsim.ring.Partitioner;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class AssertionGuardTest {
     private static List<ConditionalOutcome> writeIf(SmallRing ring, CasRequest request) {
         var query = PartitionQuery.all(SmallRing.TABLE.id(), Key.of(Partitioner.MURMUR3, Bytes.utf8("key")));

@@ -21,9 +21,11 @@ import io.ringsim.ring.Partitioner;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits in bytes of a coordinator. A simulation assumes a heap of 512 MiB, so a share is a little more than 51 MiB. */
+@Tag("full")
 class BudgetsTest {
     private static final Bytes LARGE = Bytes.wrap(new byte[6 << 20]);
     private static final Bytes SMALL = Bytes.utf8("small");

@@ -11,8 +11,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the network contract with node b on a different host from nodes a and c. */
+@Tag("full")
 class HostNetworkTest extends NetworkContract {
     private static final NodeId HERE = new NodeId("sentinel-here");
     private static final NodeId THERE = new NodeId("sentinel-there");

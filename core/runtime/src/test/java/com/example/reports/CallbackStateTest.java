@@ -43,8 +43,8 @@ import scala.runtime.IntRef;
 /** The agent does not check RingSim's own packages, so these programs are outside them. */
 @Tag("agent")
 @SuppressWarnings("FutureReturnValueIgnored")
+@Tag("full")
 class CallbackStateTest {
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "field, the field Counter.total",
@@ -64,7 +64,6 @@ class CallbackStateTest {
         isReported(state, simulation -> run(simulation, Behaviors.setup(Counter::new), mistake));
     }
 
-    @Tag("full")
     @Test
     void aRaceIsOneKindOfFailureWhicheverAccessRevealsIt() {
         assertThatThrownBy(() -> SimulationSweep.seeds(10)
@@ -129,7 +128,6 @@ class CallbackStateTest {
         run(simulation, Behaviors.setup(Counter::new), "field");
     }
 
-    @Tag("full")
     @SimulationTest(seeds = 10, failOnFindings = true)
     void synchronizedAndLocalAccessesAreCorrect(Simulation simulation) {
         run(

@@ -264,6 +264,7 @@ class TimelineTest {
                 .contains("... 30 omitted");
     }
 
+    @Tag("full")
     @Test
     void entitiesShowTheirRealSenderAndFaultsButNoClusterTraffic() {
         assertThat(report(TimelineTest::cluster))

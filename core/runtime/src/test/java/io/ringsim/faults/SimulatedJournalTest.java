@@ -41,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("agent")
+@Tag("full")
 class SimulatedJournalTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests unmodified Akka clusters made of several actor systems in one simulation. */
 @Tag("agent")
+@Tag("full")
 class ClusterTest {
     @Test
     void anyHostFindsAnyShard() {
@@ -32,7 +33,6 @@ class ClusterTest {
         }
     }
 
-    @Tag("full")
     @Test
     void anIsolatedHostDownsItselfAndItsShardsMove() {
         try (var simulation = Simulation.seeded(2)) {
@@ -54,7 +54,6 @@ class ClusterTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aHostStaysPausedUntilItIsResumed() {
         try (var simulation = Simulation.seeded(3)) {

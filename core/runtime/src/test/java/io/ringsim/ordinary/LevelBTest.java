@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that ordinary application actors are deterministic with the Java agent. */
 @Tag("agent")
+@Tag("full")
 class LevelBTest {
     private static final List<Long> SEEDS = LongStream.range(0, 3).boxed().toList();
 
@@ -29,7 +30,6 @@ class LevelBTest {
             "-XX:+IgnoreUnrecognizedVMOptions",
             "--sun-misc-unsafe-memory-access=allow");
 
-    @Tag("full")
     @Test
     void repeatedRunsHaveOneHash() {
         var hashes = new LinkedHashSet<Outcome>();
@@ -47,14 +47,12 @@ class LevelBTest {
         assertThat(OUTCOMES).doesNotHaveDuplicates();
     }
 
-    @Tag("full")
     @Test
     void anotherJvmGivesTheSameHashes() {
         assertThat(runIn(OtherJvm.thisJavaHome())).isEqualTo(lines());
     }
 
     /** The guide recommends this option to fix the order of maps. */
-    @Tag("full")
     @Test
     void equalIdentityHashCodesGiveTheSameHashes() {
         var options = new ArrayList<>(AGENT);
@@ -64,7 +62,6 @@ class LevelBTest {
                 .isEqualTo(lines());
     }
 
-    @Tag("full")
     @Test
     void anotherJdkGivesTheSameHashes() {
         var other = OtherJvm.otherJavaHome();

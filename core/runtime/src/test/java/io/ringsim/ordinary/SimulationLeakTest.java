@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that closed simulations can be garbage collected, so that one JVM can run any number of them. */
 @Tag("agent")
+@Tag("full")
 class SimulationLeakTest {
     private static final int COLLECTIONS = 10;
 

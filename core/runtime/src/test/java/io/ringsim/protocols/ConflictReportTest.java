@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which messages the report of a history shows, and how it labels them. */
 @Tag("agent")
+@Tag("full")
 class ConflictReportTest {
     /** Returns the report of a lost write. The messages 1000 and following are between the write and the read. */
     private static String reportOfLostWrite(int messagesBetween, int messagesAfter) {
@@ -72,13 +73,11 @@ class ConflictReportTest {
                 .contains("similar until");
     }
 
-    @Tag("full")
     @Test
     void laterMessagesDoNotDisplaceThoseOfTheConflict() {
         assertThat(reportOfLostWrite(50, 25_000)).containsSubsequence(lines(1000, 50));
     }
 
-    @Tag("full")
     @Test
     void theReportIsAboutALaterSeedIfTheFirstHasTooManyInjectionsToShrink() {
         var isFirstRun = new AtomicBoolean(true);
@@ -104,7 +103,6 @@ class ConflictReportTest {
         assertThat(thrown).hasMessageContaining("3 of 3 seeds failed, simplest with seed 2");
     }
 
-    @Tag("full")
     @SimulationTest(seeds = 1, delays = Delays.NONE)
     void aDeliveryIsNotMatchedWithAnEqualMessageThatWasLost(Simulation simulation, Recorder recorder) {
         var server = simulation.start("server", Behaviors.<String>ignore(), PaxosWorkload.remoting());

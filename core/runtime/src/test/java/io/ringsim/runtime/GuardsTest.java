@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.Await;
 import scala.concurrent.Promise;
@@ -313,6 +314,7 @@ class GuardsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aClosedSimulationCanBeClosedAgainButNotRun() {
         var simulation = Simulation.seeded(1);

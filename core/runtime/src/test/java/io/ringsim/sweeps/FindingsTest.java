@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which outcomes of a sweep are failures and which are findings, and what their reports start with. */
 @Tag("agent")
+@Tag("full")
 class FindingsTest {
     private static final SimulationSweep SWEEP = SimulationSweep.seeds(20);
 
@@ -108,7 +109,6 @@ class FindingsTest {
         };
     }
 
-    @Tag("full")
     @Test
     void anAssertionThatNeedsAPauseIsPrintedAndPasses() {
         var outcome = run(SWEEP, simulation -> orderIsConfirmed(simulation, "stock"));
@@ -134,7 +134,6 @@ class FindingsTest {
         assertThat(outcome.printed).doesNotContain("finding");
     }
 
-    @Tag("full")
     @Test
     void anAssertionThatAlsoFailsWithoutPausesFailsEverySeed() {
         var outcome = run(SWEEP, simulation -> {
@@ -203,7 +202,6 @@ class FindingsTest {
         assertThat(outcome.printed).containsSubsequence("finding in", "giving up", "one pause");
     }
 
-    @Tag("full")
     @Test
     void anActorThatGivesUpAfterAnErrorReplyThatNeedsNoPauseFails() {
         var outcome = run(SWEEP, errorReplies(answer -> StatusReply.error("no stock")));
@@ -211,7 +209,6 @@ class FindingsTest {
         assertThat(outcome.failure).contains("giving up", "20 of 20 seeds failed");
     }
 
-    @Tag("full")
     @Test
     void anActorThatGivesUpAfterAPipedStreamHasTimedOutIsAFinding() {
         var outcome = run(SimulationSweep.seeds(60), simulation -> {
@@ -241,7 +238,6 @@ class FindingsTest {
                         "order failed after", "IndexOutOfBoundsException", "Then the test failed", "one pause");
     }
 
-    @Tag("full")
     @Test
     void aFindingDoesNotHideALaterSeedThatFailsTheSameAssertionWithoutPauses() {
         var failed = new ArrayList<Boolean>(); // whether each failed run was out of stock
@@ -260,7 +256,6 @@ class FindingsTest {
         assertThat(outcome.failure).contains("1 of 60 seeds failed, first with seed 60", "no delay or fault");
     }
 
-    @Tag("full")
     @Test
     void aViolationInARerunOfAFindingFailsTheTest() {
         var outcome = run(SWEEP, simulation -> {
@@ -275,7 +270,6 @@ class FindingsTest {
         assertThat(outcome.printed).doesNotContain("The test passes");
     }
 
-    @Tag("full")
     @Test
     void aFindingAtTheSameAssertionDoesNotHideAnException() {
         var outcome = run(SimulationSweep.seeds(60), simulation -> {
@@ -298,7 +292,6 @@ class FindingsTest {
         assertThat(outcome.printed).contains("finding in").doesNotContain("failed after");
     }
 
-    @Tag("full")
     @Test
     void anAssertionAfterAHandledExceptionIsReportedSeparately() {
         var outcome = run(SWEEP, simulation -> {
@@ -320,7 +313,6 @@ class FindingsTest {
                 .containsOnlyOnce("Exceptions that supervisors handled");
     }
 
-    @Tag("full")
     @Test
     void aCounterInANameChangesNeitherTheSeedsNorTheReport() {
         var counter = new AtomicInteger(100);
@@ -334,7 +326,6 @@ class FindingsTest {
                 .contains("Diverges");
     }
 
-    @Tag("full")
     @Test
     void aCounterInTheNameOfAReferenceInsideAMessageIsNoDivergence() {
         var counter = new AtomicInteger();

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the layer in a simulated application cluster without downing, whose own replicator is unusable. */
 @Tag("agent")
+@Tag("full")
 class GuestLayerTest {
     private static final ClusterLayerSettings STORE =
             ClusterLayerSettings.defaults().withRole("store");
@@ -94,7 +95,6 @@ class GuestLayerTest {
         assertThat(simulation.failures()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void membersWithoutALayerDelayNothingAndReceiveNoDeadLetters() {
         var hosts = members("web", "store", "store", "store", "store", "store");
@@ -112,7 +112,6 @@ class GuestLayerTest {
                 .hasMessageContaining("akka.cluster.roles");
     }
 
-    @Tag("full")
     @Test
     void aLayerRestartsTenTimesWithoutAccumulatingActors() {
         var hosts = members("store", "store");
@@ -137,7 +136,6 @@ class GuestLayerTest {
         assertThat(a.events.violations()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void layersThatStopOrStartDuringAPartitionAreNoticedWhenItHeals() {
         var hosts = members("store", "store", "store");

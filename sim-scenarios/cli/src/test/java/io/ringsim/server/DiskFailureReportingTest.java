@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests how a host reports disk failures and corrupt files to the operator. */
 @Tag("agent")
+@Tag("full")
 class DiskFailureReportingTest {
     private static final NodeId NODE = new NodeId("host1-1");
     private static final Duration MINUTES = Duration.ofMinutes(5);
@@ -80,7 +81,6 @@ class DiskFailureReportingTest {
         return hosts.state(1).orElseThrow().nodes().get(0).problem().orElse("");
     }
 
-    @Tag("full")
     @Test
     void aFullDiskIsLoggedWhenItBeginsAndWhenItEnds() {
         try (var hosts = three(21)) {
@@ -105,7 +105,6 @@ class DiskFailureReportingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aFullDiskIsNoProblemAsSoonAsItHasSpaceAgain() {
         try (var hosts = three(21)) {
@@ -133,7 +132,6 @@ class DiskFailureReportingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aQuarantinedTableIsLoggedOncePerHostStartUntilItsDirectoryIsRemoved() throws IOException {
         try (var hosts = three(23)) {
@@ -170,7 +168,6 @@ class DiskFailureReportingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aDamagedCommitLogStopsItsNodeUnlessItIsToBeSkipped() throws IOException {
         var node2 = new NodeId("host2-1");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that hosts configured with {@code storage-conf.xml} form a ring like Cassandra 0.6 nodes. */
 @Tag("agent")
+@Tag("full")
 class StorageConfRingTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
     private static final int ROWS = 60;
@@ -94,7 +95,6 @@ class StorageConfRingTest {
         hosts.runFor(Duration.ofSeconds(10));
     }
 
-    @Tag("full")
     @Test
     void aRestartCreatesMissingColumnFamiliesAndAltersNone() {
         UnaryOperator<String> original = text -> text.replace("<AutoBootstrap>true", "<AutoBootstrap>false");
@@ -145,7 +145,6 @@ class StorageConfRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aNodeThatJoinsTakesHalfOfTheKeysOfTheMostLoadedOne() {
         var configurations = IntStream.rangeClosed(1, 2).mapToObj(this::host).toList();

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /** Settings and shutdowns that are usual in Akka applications. */
 @Tag("agent")
+@Tag("full")
 class ApplicationHabitsTest {
     private final Members members = new Members();
 
@@ -41,7 +42,6 @@ class ApplicationHabitsTest {
         members.close();
     }
 
-    @Tag("full")
     @Test
     void aMemberSavesItsStateWhileTheWholeClusterStops() {
         var all = members.hosts(3, Members.CLUSTER);
@@ -63,7 +63,6 @@ class ApplicationHabitsTest {
         assertThat(all).noneMatch(members.simulation::isRunning);
     }
 
-    @Tag("full")
     @Test
     void statementsGoToAnotherHostWhileTheirMemberLeaves() {
         members.hosts(3, Members.CLUSTER);
@@ -80,7 +79,6 @@ class ApplicationHabitsTest {
         assertThat(members.await(ring.init().state()).nodes().get(0).mode()).isEqualTo(Mode.DECOMMISSIONED);
     }
 
-    @Tag("full")
     @Test
     void aPutOnAMemberWhoseClockIsBehindSupersedesWhatItRead() {
         var all = members.hosts(3, Members.CLUSTER);
@@ -95,7 +93,6 @@ class ApplicationHabitsTest {
         assertThat(members.await(orders(all.get(2)).get("alice"))).contains("milk");
     }
 
-    @Tag("full")
     @Test
     void aNewVersionCreatesTheTablesThatItLists() {
         members.hosts(3, Members.CLUSTER);
@@ -108,7 +105,6 @@ class ApplicationHabitsTest {
                 Ring.get(next).table("Sales.Carts", Codec.utf8(), Codec.utf8()).put("alice", "tea", ALL));
     }
 
-    @Tag("full")
     @Test
     void theRingRunsWithSerializeMessagesIfItsClassesAreExempt() {
         var settings = Members.CLUSTER + """
@@ -137,7 +133,6 @@ class ApplicationHabitsTest {
         members.assertFails(Ring.get(refused).ready(), Kind.FAILED, "two replicas of a range on one member");
     }
 
-    @Tag("full")
     @Test
     void aMemberThatWouldMakeEnoughForAllReplicasRefusesToShareThem() {
         var settings = Members.CLUSTER + "ringsim.host { nodes = 2, initial-hosts = 2 }";
@@ -147,7 +142,6 @@ class ApplicationHabitsTest {
                 Ring.get(members.host(settings)).ready(), Kind.FAILED, "two replicas of a range on one member");
     }
 
-    @Tag("full")
     @Test
     void threeMembersOfTwoNodesSurviveOneCrash() {
         var all = members.hosts(

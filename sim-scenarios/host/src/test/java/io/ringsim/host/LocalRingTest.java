@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The extension in an actor system without a cluster. */
 @Tag("agent")
+@Tag("full")
 class LocalRingTest {
     private final Members members = new Members();
     private final ActorSystem<Void> system =
@@ -78,7 +79,6 @@ class LocalRingTest {
                 .hasMessageContainingAll("did you mean ring-delay?", "request-timeout: cannot be overridden");
     }
 
-    @Tag("full")
     @Test
     void requestsWaitForTheHostAndApplyInTheOrderOfTheirCalls() {
         var orders = orders(system);
@@ -174,7 +174,6 @@ class LocalRingTest {
                 "serialization-bindings");
     }
 
-    @Tag("full")
     @Test
     void anAddedNodeReportsItsProgressAndStartsWithTheHost() {
         var events = new ArrayList<RingEvent>();
@@ -212,7 +211,6 @@ class LocalRingTest {
         members.assertFails(orders(system).get("a", ONE), Kind.UNAVAILABLE, "call Ring.init");
     }
 
-    @Tag("full")
     @Test
     void aBootstrapThatWasRejectedCanBeRequestedAgain() {
         var first = bootstrapSlowly();
@@ -223,7 +221,6 @@ class LocalRingTest {
         members.await(host.bootstrap("shop-5").result());
     }
 
-    @Tag("full")
     @Test
     void aSnapshotIsTakenDuringABootstrapAndRestoresATruncatedTable() {
         var node = host.node("shop-1");
@@ -262,7 +259,6 @@ class LocalRingTest {
         assertThat(members.await(orders(system).get("alice", ALL))).contains("tea");
     }
 
-    @Tag("full")
     @Test
     void aPowerLossLosesUnsyncedWritesButAShutdownFlushes() throws IOException {
         members.await(orders(system).put("alice", "tea", ALL));
@@ -317,7 +313,6 @@ class LocalRingTest {
                         "did you mean initial-hosts", "canonical.port", "did you mean tables", "cql-tls.kye");
     }
 
-    @Tag("full")
     @Test
     void aStreamPortBeyondLoopbackNeedsTlsOnBothPortsOrAnOptOut(@TempDir Path folder) throws IOException {
         var open = "ringsim.host { bind-address = \"0.0.0.0\", stream-port = 25521 }\n";

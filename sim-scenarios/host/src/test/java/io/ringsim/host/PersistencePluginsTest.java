@@ -59,6 +59,7 @@ import scala.jdk.javaapi.OptionConverters;
 
 /** The claims of Akka's TCKs for journals and snapshot stores, and those of the state store and the read journal. */
 @Tag("agent")
+@Tag("full")
 class PersistencePluginsTest {
     private final Members members = new Members();
     private final ActorSystem<Void> system = members.start(Counters.PLUGINS + "ringsim.host.nodes = 3");
@@ -189,7 +190,6 @@ class PersistencePluginsTest {
         return IntStream.rangeClosed(first, last).mapToObj(String::valueOf).toArray();
     }
 
-    @Tag("full")
     @Test
     void aPersistOfTwentyThousandEventsIsStoredAllOrNone() {
         assertThat(write(atomic("first", 1, numbers(1, 20_000))))
@@ -261,7 +261,6 @@ class PersistencePluginsTest {
         assertThat(replay(1, 9, 9)).containsExactly("old", "new", 2L);
     }
 
-    @Tag("full")
     @Test
     void aWriteJustBelowItsLimitSucceedsAndALargerOneIsRejectedInTheApplicationsTerms() {
         int conditional = (7 << 20) - (32 << 10);

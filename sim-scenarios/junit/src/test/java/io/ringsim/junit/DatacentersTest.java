@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A ring with datacenters, racks and vnodes, as the Java driver sees it. */
+@Tag("full")
 class DatacentersTest {
     @RegisterExtension
     static final TestRing RING = TestRing.ofDatacenter("east", 2)
@@ -59,7 +60,6 @@ class DatacentersTest {
         session.execute(order("alice", DefaultConsistencyLevel.EACH_QUORUM));
     }
 
-    @Tag("full")
     @Test
     void theOtherDatacenterServesWhileOneIsStopped(CqlSession session) {
         session.execute(order("bob", DefaultConsistencyLevel.EACH_QUORUM));
@@ -73,7 +73,6 @@ class DatacentersTest {
         }
     }
 
-    @Tag("full")
     @Test
     void anAddedNodeJoinsTheNextDatacenterWithoutLosingRows(CqlSession session) {
         IntStream.range(0, 50).forEach(i -> session.execute(order("carol" + i, DefaultConsistencyLevel.ALL)));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Roles and authentication. Errors that Cassandra 5.0.5 also reports have its exact text. */
+@Tag("full")
 class RolesTest {
     /** The hash of "tea", made by Cassandra's jBCrypt. */
     private static final String HASH = "$2a$04$5e9QnWJaSfVfQFYf/6l29unNxx4Ph8N7/tEasLHguzhANFjD3lIri";
@@ -60,7 +61,6 @@ class RolesTest {
         return session.execute(statement).map(row -> row.getString(0)).all();
     }
 
-    @Tag("full")
     @Test
     void aRoleLogsInWithItsLatestPasswordUntilItIsDropped(CqlSession admin) {
         admin.execute("CREATE ROLE shop WITH HASHED PASSWORD = '" + HASH + "' AND LOGIN = true");

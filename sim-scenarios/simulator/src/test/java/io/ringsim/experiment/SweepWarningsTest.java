@@ -15,8 +15,10 @@ import io.ringsim.verdict.WarningKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SweepWarningsTest {
     private static final String WRITTEN = """
         timeline:

@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class HistoryRecorderTest {
     private static final String RING = """
             ringsim: 1
@@ -56,7 +57,6 @@ class HistoryRecorderTest {
         }
     }
 
-    @Tag("full")
     @Test
     void followsEveryKindOfKeyThroughAnOutage() {
         var run = Run.of(RING + """
@@ -88,7 +88,6 @@ class HistoryRecorderTest {
         assertHas(run.explain("queue1", "shop.orders"), "n1 logged row 1 / row 1 / write from n.");
     }
 
-    @Tag("full")
     @Test
     void aKillIsNotBlamedForATombstoneThatIsPurgedAtTheRestart() {
         var run = Run.of(RING + """
@@ -115,7 +114,6 @@ class HistoryRecorderTest {
                 "n2 lost value .* in the crash: the commit log was not synced; writes \\d+-\\d+");
     }
 
-    @Tag("full")
     @Test
     void showsTheCompactionThatPurgesATombstone() {
         var run = Run.of(RING + """

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Injects faults into the TCP connection on which a host streams an SSTable to a joining host. */
 @Tag("agent")
+@Tag("full")
 class DataChannelFaultsTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
     private static final int STREAM_PORT = 7000;
@@ -86,7 +87,6 @@ class DataChannelFaultsTest {
         hosts.simulation().network().partition(hosts.address(1), hosts.address(2));
     }
 
-    @Tag("full")
     @Test
     void aCorruptFileIsRetriedWithinItsSession() {
         streamPartOfAFile();
@@ -99,7 +99,6 @@ class DataChannelFaultsTest {
         assertThat(resent).isEqualTo(1);
     }
 
-    @Tag("full")
     @Test
     void aCorruptFileFailsItsSessionIfTheHostAllowsNoRetry() {
         var keys = ConfigFactory.parseString(configuration(2) + "ringsim.host.max-streaming-retries = 0");
@@ -111,7 +110,6 @@ class DataChannelFaultsTest {
         assertThat(joinWithAllRows().failed()).isEqualTo(1);
     }
 
-    @Tag("full")
     @Test
     void aFileStallsDuringAPartitionAndThenContinues() {
         streamPartOfAFile();
@@ -136,7 +134,6 @@ class DataChannelFaultsTest {
         joinWithAllRows();
     }
 
-    @Tag("full")
     @Test
     void aJoinSurvivesAPowerLossOfTheReceiverInTheMiddleOfAFile() {
         streamPartOfAFile();

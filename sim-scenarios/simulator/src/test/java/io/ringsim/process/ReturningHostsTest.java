@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests host 3 when it returns with less data than it had, or after deletions that it has missed. */
 @Tag("agent")
+@Tag("full")
 class ReturningHostsTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -102,7 +103,6 @@ class ReturningHostsTest {
         restart();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"oldest", "middle", "newest"})
     void aHostWithoutOneOfItsSegmentsNamesIt(String which) throws IOException {
@@ -123,7 +123,6 @@ class ReturningHostsTest {
         assertStartsOnceAccepted();
     }
 
-    @Tag("full")
     @Test
     void aHostWithoutTheDirectoryOfATableNamesIt() throws IOException {
         start("");
@@ -149,7 +148,6 @@ class ReturningHostsTest {
         assertThat(refusal().orElseThrow()).contains(ORDERS + " is an older copy");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aHostWhoseDirectoriesWereAllRestoredIsRefusedByTheOthers(boolean isCopiedWhileRunning) throws IOException {
@@ -181,7 +179,6 @@ class ReturningHostsTest {
         assertThat(hosts.awaitServing(List.of(host), MINUTES)).isTrue();
     }
 
-    @Tag("full")
     @Test
     void aScheduledRepairDeliversTheWritesThatAHostHasMissed() {
         var writes = start("repair-interval = 40s, max-hint-window = 0s");
@@ -206,7 +203,6 @@ class ReturningHostsTest {
         assertThat(hosts.state(1).orElseThrow().phase()).isEqualTo(RingHost.Phase.WAITING);
     }
 
-    @Tag("full")
     @Test
     void aHostUsesBothEndsOfABrokenLinkAlsoAfterItRestarts() {
         var writes = start("");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests rings of whole hosts, whose table has only sizes. */
 @Tag("agent")
+@Tag("full")
 class WholeHostsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -47,7 +48,6 @@ class WholeHostsTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aNodeThatCrashedIsDownUntilItIsBack() {
         try (var ring = ring(3)) {
@@ -62,7 +62,6 @@ class WholeHostsTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aPartitionedHostKeepsRunning() {
         try (var ring = ring(3)) {

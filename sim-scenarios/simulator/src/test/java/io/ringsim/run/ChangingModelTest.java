@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the parts of a model that vary: settings over time, hardware between nodes, and request rates. */
+@Tag("full")
 class ChangingModelTest {
     private static final String RING = """
         ringsim: 1
@@ -66,7 +67,6 @@ class ChangingModelTest {
         assertThat(rebuild.ended().minus(rebuild.started()).toSeconds()).isBetween(min, max);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({"3h, 0s, false", "0s, 3h, true"})
     void hintsFollowTheWindowThatWasSet(String configured, String window, boolean hasHints) {
@@ -149,7 +149,6 @@ class ChangingModelTest {
                 "expect=[{ p50: { min: 400ms, max: 450ms } }]");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"fixed", "poisson"})
     void aWorkloadSendsTheAreaUnderItsStages(String arrivals) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Disk use, the order of files and the size of writes. The numbers in the scenarios' tests are those of Cassandra 5.0.5. */
+@Tag("full")
 class RecordedCostsTest {
     private static final double MIB = 1 << 20;
     private static final String AMPLE = "model.disk.capacity=2GiB";
@@ -141,7 +142,6 @@ class RecordedCostsTest {
         assertThat(seconds(cleanup.started(), cleanup.ended())).isCloseTo(160 / 80.0 + 80 / 40.0, withinPercentage(10));
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({"'STCS, sstables: [48GiB, 12GiB]', 1.5, 2", "TWCS, 1.01, 1.2", "LCS, 1.01, 1.3", "UCS, 1.01, 1.3"})
     void onlySizeTieredCompactionCopiesMuchOfALargeTableAtOnce(String strategy, double low, double high) {
@@ -222,7 +222,6 @@ class RecordedCostsTest {
         assertThat(sessionTimes(result)).allMatch(time -> time > 45);
     }
 
-    @Tag("full")
     @Test
     void aSessionThatWaitsLongerThanTheTransferTaskTimeoutForItsPermitCompletes() {
         var result = passed(
@@ -236,7 +235,6 @@ class RecordedCostsTest {
     }
 
     /** A tenth of the recorded writes, at a tenth of the throttle. */
-    @Tag("full")
     @Test
     void hintsOfFourKibibytesAreDeliveredAsRecorded() {
         var result = passed(

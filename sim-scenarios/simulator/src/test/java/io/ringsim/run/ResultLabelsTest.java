@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each result of a run means what its label says, and a default that decides the verdict is named. */
+@Tag("full")
 class ResultLabelsTest {
     private static final String RING = """
         ringsim: 1
@@ -162,7 +163,6 @@ class ResultLabelsTest {
     }
 
     @Test
-    @Tag("full")
     void streamsAndCompactionsAloneKeepADiskBusyAtMostAllOfTheTime() {
         var run = run(
                 "ring.datacenters.dc1={ racks: [a, b, c], nodes: 90, num_tokens: 16 }",
@@ -220,7 +220,6 @@ class ResultLabelsTest {
         assertThat(namedDefaults(run)).isEmpty();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({"UCS, 200MiB", "LCS, 40MiB"})
     void aSmallLargestSSTableShrinksTheShards(String strategy, String size) {

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the checks of {@code mix.statements} with planted bugs. */
+@Tag("full")
 class StatementWorkloadTest {
 
     private static final Scenario SCENARIO =
@@ -60,7 +61,6 @@ class StatementWorkloadTest {
         return new RingRunner(parts -> new BuggySubsystems(bug, parts));
     }
 
-    @Tag("full")
     @Test
     void aCorrectNodePasses() {
         var run = new RingRunner().run(SCENARIO, 1, RunListener.SILENT);

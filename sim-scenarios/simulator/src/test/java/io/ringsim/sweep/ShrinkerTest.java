@@ -13,8 +13,10 @@ import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ShrinkerTest {
     /** The failure needs only a bootstrap whose stream source crashes. */
     private static final String BUSY = """

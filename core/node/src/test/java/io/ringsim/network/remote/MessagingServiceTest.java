@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a real host against a remote host that the test simulates frame by frame. */
+@Tag("full")
 class MessagingServiceTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
@@ -219,7 +220,6 @@ class MessagingServiceTest {
                 .contains("uses messaging protocol version 1, but the other host uses version 2");
     }
 
-    @Tag("full")
     @Test
     void aHostThatNeverRespondsTimesOut() {
         post("one");
@@ -229,7 +229,6 @@ class MessagingServiceTest {
                 .endsWith("sent no heartbeat for 1s");
     }
 
-    @Tag("full")
     @Test
     void aHostThatStopsSendingHeartbeatsTimesOut() {
         post("one");

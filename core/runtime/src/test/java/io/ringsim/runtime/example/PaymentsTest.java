@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the failing test and its report in the guide match the code and its actual output. */
 @Tag("agent")
+@Tag("full")
 class PaymentsTest {
     private static final Path MODULE =
             Path.of(System.getProperty("ringsim.root", "../..")).resolve("core/runtime");

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SimulatedCqlTest {
-    @Tag("full")
     @Test
     void aSessionDemonstratesConsistencyLevels() {
         var ran = CommandResult.piped("""

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Dumps the SSTables that a ring with a data directory flushes when it stops. */
+@Tag("full")
 class TypedDumpTest {
     @TempDir
     private static Path folder = Path.of("");

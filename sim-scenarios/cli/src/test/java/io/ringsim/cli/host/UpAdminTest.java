@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Controls the ring of {@code ringsim up} with {@code ringsim admin} and with HTTP. */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class UpAdminTest {
     private static Thread up;
     private static JsonNode ready;
@@ -98,7 +99,6 @@ class UpAdminTest {
         assertThat(run("admin start n2").exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
-    @Tag("full")
     @Test
     void aPartitionMakesReplicasUnavailable() {
         admin("partition n2");
@@ -127,7 +127,6 @@ class UpAdminTest {
         assertThat(admin("snapshot --tag without-n3")).doesNotContain("n3:");
     }
 
-    @Tag("full")
     @Test
     void theClockExpiresARowWhoseWriteWasRecorded() {
         assertThat(cql("INSERT INTO k.t (id) VALUES (1) USING TTL 86400").err()).isEmpty();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a plan is the answer of a run, and that its runbook is safe. */
+@Tag("full")
 class SimulatedPlansTest {
     private static final String RING = """
         ringsim: 1
@@ -172,7 +173,6 @@ class SimulatedPlansTest {
         assertThat(folder.resolve("latest/report.html")).content().contains("but a major compaction may need");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -257,7 +257,6 @@ class SimulatedPlansTest {
                 .doesNotContain("Runbook");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "remove-datacenter --dc us-west-2, only empty replicas remain",
@@ -423,7 +422,6 @@ class SimulatedPlansTest {
         assertThat(duration(slow, "likely")).isGreaterThan(duration(healthy, "high"));
     }
 
-    @Tag("full")
     @Test
     void aLargeRingSaysWhatItsSimulationSimplifies() {
         var plan = json(RING.formatted("5.0").replace("racks: [r1, r2], nodes: 4", "nodes: 30"), "add --ring -");

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The summary of a run, disk space by node, searches and suites, as a user of the command sees them. */
+@Tag("full")
 class AnswersTest {
 
     /** The table has 300 MiB. Each of five nodes holds 180 MiB; after one decommission, the fullest holds 240, and after two 300. */
@@ -150,7 +151,6 @@ class AnswersTest {
         assertThat(folder.resolve("summary.md")).content().contains("| Fullest disk |", "| 60% |");
     }
 
-    @Tag("full")
     @Test
     void aPlanFindsTheLargestCount() throws IOException {
         var file = Files.writeString(
@@ -163,7 +163,6 @@ class AnswersTest {
                 .contains("Verdict: will work");
     }
 
-    @Tag("full")
     @Test
     void eachRecipeFitsOnAScreen() throws IOException {
         try (var files = Files.list(Path.of(System.getProperty("ringsim.root"), "examples/recipes"))) {

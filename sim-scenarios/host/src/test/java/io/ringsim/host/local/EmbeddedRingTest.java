@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class EmbeddedRingTest {
     private static final String KEYSPACE =
             "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}";
@@ -44,7 +45,6 @@ class EmbeddedRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void allNodesAreUpWhenStartReturns() throws Exception {
         for (int round = 0; round < 10; round++) {
@@ -54,7 +54,6 @@ class EmbeddedRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void everyFaultIsVisibleWhenItsCallReturns() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(3)) {
@@ -87,7 +86,6 @@ class EmbeddedRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aBootstrapThatFailsLeavesTheRingAsItWas() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(2)) {
@@ -102,7 +100,6 @@ class EmbeddedRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aRingInADirectoryFindsItsDataAgain(@TempDir Path directory) throws Exception {
         var layout = RingLayout.ofNodes(2);
@@ -125,7 +122,6 @@ class EmbeddedRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aNodeStartsAgainAtOnceOnItsPort() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(1)) {
@@ -139,7 +135,6 @@ class EmbeddedRingTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aReadSkipsOnlyTheSSTablesThatCannotChangeItsRow() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(1)) {

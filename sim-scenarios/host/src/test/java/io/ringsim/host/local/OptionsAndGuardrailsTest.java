@@ -19,11 +19,13 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The request options of protocol v5 and Cassandra's default guardrails, on two replicas. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class OptionsAndGuardrailsTest {
     private static final int PAST = 1_000_000_000;
 

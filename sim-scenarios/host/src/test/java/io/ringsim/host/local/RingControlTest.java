@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The addresses, faults and clock of an embedded ring. */
+@Tag("full")
 class RingControlTest {
     private static EmbeddedRing start(RingLayout layout, Optional<Path> directory) throws IOException {
         var ring = EmbeddedRing.start(layout, 0, directory, Passwords.NONE);
@@ -57,7 +58,6 @@ class RingControlTest {
         return session.execute(query).map(row -> row.getObject(0)).all();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDriverFindsAllNodesWhichKeepTheirAddresses(boolean isAddressPerNode) throws Exception {
@@ -92,7 +92,6 @@ class RingControlTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aNodeHasTheSchemaThatItMissedWhenItIsBack() throws Exception {
         try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
@@ -122,7 +121,6 @@ class RingControlTest {
         }
     }
 
-    @Tag("full")
     @Test
     void recoveryEndsAFailedDecommission() throws Exception {
         try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
@@ -140,7 +138,6 @@ class RingControlTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aDirectoryKeepsItsMembersAndItsClock(@TempDir Path directory) throws Exception {
         Instant advanced;
