@@ -573,13 +573,17 @@ class RelationsTest {
                                         other.peak(), within(Math.max(tolerance * other.peak(), samplingError(one)))));
     }
 
-    /** Returns the error of a mean over 1 s, which may include one more compaction slice (16 MiB) or stream window (8 MiB). */
+    /**
+     * Returns the error of a mean over 1 s, which may include one more compaction slice (16 MiB) or stream window (8 MiB).
+     * A result also rounds it to four decimals.
+     */
     private static double samplingError(ResourceUse use) {
-        return switch (use.resource()) {
-            case CPU -> 16 * 0.025 / 8;
-            case DISK -> 16.0 / 400 + 16.0 / 300;
-            case NETWORK_IN, NETWORK_OUT -> 8 * MIB / 1.25e9;
-        };
+        return 0.0001
+                + switch (use.resource()) {
+                    case CPU -> 16 * 0.025 / 8;
+                    case DISK -> 16.0 / 400 + 16.0 / 300;
+                    case NETWORK_IN, NETWORK_OUT -> 8 * MIB / 1.25e9;
+                };
     }
 
     private static void assertSameMetrics(RunResult expected, RunResult actual, double tolerance, String... columns) {
