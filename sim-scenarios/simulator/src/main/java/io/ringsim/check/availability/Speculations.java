@@ -47,6 +47,9 @@ final class Speculations {
         var coordinator = coordinatorState.node();
         var settings = ring.node(coordinator).tuningAt(began).requests();
         var routing = settings.routing();
+        if (routing.speculation() == ReadRouting.Speculation.NONE) {
+            return Optional.empty(); // the profile ignores the option of a table
+        }
         long timeoutNanos = settings.readRequestTimeout().toNanos();
         boolean isBounded = routing.speculation() == ReadRouting.Speculation.BOUNDED;
         long measuredNanos = isBounded ? 0 : (long) (ROUNDING * maxLatencyNanos.getOrDefault(coordinator, 0L));
