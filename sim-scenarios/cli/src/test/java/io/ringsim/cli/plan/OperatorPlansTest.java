@@ -76,8 +76,8 @@ class OperatorPlansTest {
                 "replace --node n --dead 10.198.3.62 --ring @31-scylla-down-no-underline-1.6.txt --replication SimpleStrategy:3 | will work, with risks | replace_address_first_boot=10.198.3.62",
                 "remove --node 10.9.247.32 --ring @05-two-dc-one-down-1.0.txt --replication NetworkTopologyStrategy:3 | will work, with risks | LOCAL_QUORUM in DC2 works, but",
                 "shrink --free 10GiB" + SIX + " | will fail | Not enough disk space for stream",
-                "shrink --free 80GiB" + SIX + " | will work, with risks | but a major compaction may need",
-                "add --free 1GiB,new=1TiB" + SIX + " | will fail | cleanup needs",
+                "shrink --free 80GiB" + SIX + " | depends | but a major compaction may need",
+                "add --free 1GiB,new=1TiB" + SIX + " | depends | in the worst, on a disk of 101 GiB",
                 "add --profile 4.0" + SIX + " | will work | nodetool setstreamthroughput 800"
             })
     void theVerdictComesFirstWithItsCause(String line, String verdict, String cause) {
@@ -87,7 +87,8 @@ class OperatorPlansTest {
                 .as(ran.err())
                 .startsWith("Verdict: " + verdict + "\n")
                 .contains(cause);
-        assertThat(ran.exitCode()).isEqualTo(verdict.startsWith("will work") ? 0 : 1);
+        int otherExitCode = verdict.equals("depends") ? 3 : 1;
+        assertThat(ran.exitCode()).isEqualTo(verdict.startsWith("will work") ? 0 : otherExitCode);
     }
 
     @ParameterizedTest
@@ -100,7 +101,7 @@ class OperatorPlansTest {
                 "rebuild --node 10.8.3.21 --from us-west-2" + NEW_DC + " | 10.2 |",
                 "rebuild --node 10.8.3.21 --from us-west-2" + NEW_DC + SHOP + " | 10.2 |",
                 "rebuild --node n6 --ring @troubles/t17-bigger-datacenter.yaml | 1000 |",
-                "cleanup --node n1 --ring @troubles/t3-no-space.yaml | 0 |"
+                "cleanup --node n1 --ring @troubles/t3-no-space.yaml --free 1TiB | 0 |"
             })
     void predictsBytesAndTime(String line, double gibibytes, @Nullable Double hours) {
         var plan = json(line);
@@ -161,7 +162,6 @@ class OperatorPlansTest {
                 .contains("DESCRIBE FULL SCHEMA", "out of all seed lists", "recreate the lost roles");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"", " --down 10.0.2.11,10.0.2.12,10.0.2.13,10.0.2.14"})
     void theClientsLeaveADatacenterBeforeItIsRemoved(String down, @TempDir Path folder) {
@@ -169,7 +169,11 @@ class OperatorPlansTest {
         Path ring = Path.of(System.getProperty("ringsim.root"), "examples/rings/two-datacenters.txt");
 
         var plan = json(
-                "remove-datacenter --dc dc2 --reads 1k/s" + down, "--ring", ring.toString(), "-o", file.toString());
+                "remove-datacenter --dc dc2 --reads 1k/s --cpu-utilization 20% --disk-utilization 20%" + down,
+                "--ring",
+                ring.toString(),
+                "-o",
+                file.toString());
 
         var scenario = ScenarioReader.read(file);
         assertThat(plan.get("verdict").asText()).doesNotStartWith("will fail");
@@ -190,9 +194,14 @@ class OperatorPlansTest {
     }
 
     @Test
-    void entireSSTablesKeepTheirOwnLimit() {
-        String line = "decommission --node 10.0.0.1 --with @46-cassandra-yaml-5.0.txt" + SIX;
-
+    void entireSSTablesKeepTheirOwnLimit(@TempDir Path folder) throws IOException {
+        // The table gets the default compaction strategy of the yaml, whose shards stream entirely.
+        Path schema = Files.writeString(folder.resolve("schema.cql"), """
+            CREATE KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3'};
+            CREATE TABLE ks.t (id int PRIMARY KEY);
+            """);
+        String line = "decommission --node 10.0.0.1 --ring @troubles/six.txt --with @46-cassandra-yaml-5.0.txt --with "
+                + schema;
         var plan = json(line);
 
         assertThat(plan.at("/limitingSettings/0").asText()).isEqualTo("entire_sstable_stream_throughput_outbound");
