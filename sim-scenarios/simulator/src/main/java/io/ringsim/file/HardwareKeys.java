@@ -132,7 +132,7 @@ public final class HardwareKeys {
         var device = Form.of(
                 (read, write, sizedDisk) -> new Disk(read, write, sizedDisk.capacity(), sizedDisk.capacities()),
                 inherited("read", KeyType.DISK_RATE, model.disk(), Disk::read),
-                inherited("write", KeyType.DISK_RATE, model.disk(), Disk::write),
+                inherited("write", KeyType.RATE, model.disk(), Disk::write),
                 inherited("capacity", capacityType(model.disk()), model.disk(), disk -> disk));
         return Form.of(
                 (disk, iops, bytes) -> model.withDisk(disk)

@@ -87,6 +87,7 @@ class SimulatedPlansTest {
                 "add --count 2 --allocation random --ring - | true | []",
                 "add --count 3 --free new=1MiB --ring - | false | []",
                 "shrink --ring - | false | []",
+                "add --reads 1k/s --ring - | true | []",
                 "- | false | [{ at: 1s, do: bootstrap, node: n5, auto_bootstrap: false }]",
                 "- | true | [{ at: 1s, do: bootstrap, node: n5 }, { at: 1h, fault: pause, node: n1, for: 1s }]",
                 "bootstrap --node n5 --ring - | true | [{ at: 1s, do: bootstrap, node: n5 }, { after: previous, do: decommission, node: n1 }, { at: 1h, do: flush, node: n2 }]"
