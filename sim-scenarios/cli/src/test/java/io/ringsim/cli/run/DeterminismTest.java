@@ -36,8 +36,9 @@ class DeterminismTest {
             for (String suite : new Suites.Names()) {
                 Suites.members(suite).forEach(name -> shipped.add(suite(name)));
             }
-            for (String folder : List.of("experiments", "internals", "recipes", "tutorial")) {
-                ScenarioDirectory.list(Path.of(arguments[0], folder))
+            for (String path :
+                    List.of("join.yaml", "scale-in.yaml", "experiments", "internals", "recipes", "tutorial")) {
+                ScenarioDirectory.list(Path.of(arguments[0], path))
                         .forEach(file -> shipped.add(ScenarioReader.read(file)));
             }
             for (Scenario scenario : shipped) {

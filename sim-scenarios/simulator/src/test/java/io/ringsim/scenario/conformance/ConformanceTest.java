@@ -113,6 +113,7 @@ class ConformanceTest {
         assertThat(COMPARISON.pairs(Recording.named("repair-with-a-replica-down"), seed))
                 .filteredOn(pair -> pair.real().name().equals("read: timeout"))
                 .singleElement()
+                .matches(pair -> pair.simulated().number() > 0)
                 .matches(pair ->
                         pair.agrees() || pair.simulated().number() < pair.real().number());
     }
