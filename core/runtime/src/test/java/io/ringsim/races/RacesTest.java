@@ -15,14 +15,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that the default settings of {@link io.ringsim.runtime.junit.SimulationTest} find race conditions in programs
- * that model no delays. {@code -Dringsim.races=200} counts the failures over 200 seeds, and runs the fixed programs
- * with as many.
+ * that model no delays.
  */
 @Tag("agent")
 @Tag("full")
 class RacesTest {
     private static final int ENOUGH = 200;
-    private static final int COUNTED = Integer.getInteger("ringsim.races", 0);
 
     static List<Race> races() {
         return List.of(
@@ -46,13 +44,6 @@ class RacesTest {
     @ParameterizedTest
     @MethodSource("races")
     void isFoundWithinTwoHundredSeeds(Race race) {
-        if (COUNTED > 0) {
-            var found = LongStream.rangeClosed(1, COUNTED)
-                    .filter(seed -> isLost(race, seed, false))
-                    .toArray();
-            System.out.printf(
-                    "%-35s %4d of %d, first %s%n", race, found.length, COUNTED, found.length == 0 ? "-" : found[0]);
-        }
         assertThat(LongStream.rangeClosed(1, ENOUGH).anyMatch(seed -> isLost(race, seed, false)))
                 .isTrue();
     }
@@ -60,8 +51,7 @@ class RacesTest {
     @ParameterizedTest
     @MethodSource("races")
     void isNotFoundInTheFixedProgram(Race race) {
-        assertThat(LongStream.rangeClosed(1, Math.max(TestTier.choose(3, ENOUGH), COUNTED))
-                        .filter(seed -> isLost(race, seed, true)))
+        assertThat(LongStream.rangeClosed(1, TestTier.choose(3, ENOUGH)).filter(seed -> isLost(race, seed, true)))
                 .isEmpty();
     }
 

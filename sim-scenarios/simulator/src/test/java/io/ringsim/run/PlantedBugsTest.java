@@ -8,9 +8,6 @@ import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.sweep.Shrinker;
-import io.ringsim.sweep.TrialExecutor;
 import io.ringsim.verdict.Check;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -20,16 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests that the {@code chaos} suite finds each planted bug within 200 seeds. {@link #main} prints a table of the
- * failed checks and the shrunk scenarios.
- */
+/** Tests that the {@code chaos} suite finds each planted bug within 200 seeds. */
 @Tag("seeds")
 @Tag("nightly")
 class PlantedBugsTest {
@@ -163,32 +156,5 @@ class PlantedBugsTest {
         return run.outcome() == RunResult.Verdict.FAILED
                 ? Optional.of("seed " + seed + ": " + run.reason())
                 : Optional.empty();
-    }
-
-    /** Prints one table row for each named bug, or for all bugs. */
-    public static void main(String[] names) {
-        var bugs = names.length == 0
-                ? Stream.of(Bug.values())
-                        .filter(bug -> !MetadataChecksTest.BUGS.contains(bug)
-                                && !RARE.contains(bug)
-                                && !GOSSIPED.contains(bug))
-                        .toList()
-                : Stream.of(names).map(Bug::valueOf).toList();
-        for (var bug : bugs) {
-            long seed = 1;
-            while (seed < SEEDS && failure(bug, seed).isEmpty()) {
-                seed++;
-            }
-            ScenarioRunner runner = new RingRunner(parts -> new BuggySubsystems(bug, parts));
-            var failing = ScenarioGenerator.generate(CHAOS, seed).withSeed(seed);
-            var small = Shrinker.shrink(failing, new TrialExecutor(() -> runner, 1, () -> false), progress -> {})
-                    .orElseThrow();
-            System.out.printf(
-                    "| %s | %d | %d | %s |%n",
-                    bug,
-                    seed,
-                    small.scenario().timeline().size(),
-                    small.failure().reason());
-        }
     }
 }

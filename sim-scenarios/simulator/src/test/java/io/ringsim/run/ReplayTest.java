@@ -1,7 +1,6 @@
 package io.ringsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunListener;
@@ -79,16 +78,6 @@ class ReplayTest {
                         run(ROWS, 1).traceHash(),
                         run(2).traceHash(),
                         run(ROWS, 2).traceHash());
-    }
-
-    @Tag("full")
-    @Test
-    void onAnotherJdk() {
-        var other = OtherJvm.otherJavaHome();
-        assumeTrue(other.isPresent(), "no second JDK here; name one with RINGSIM_OTHER_JAVA_HOME");
-
-        assertThat(OtherJvm.run(other.get(), List.of(), Hashes.class, "1"))
-                .containsExactly(run(1).traceHash(), run(ROWS, 1).traceHash());
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.SizedData;
 import io.ringsim.storage.WriteTimes;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 
 /** The live SSTables of a size-only table on one node, in the order of their creation. Immutable. */
@@ -73,17 +72,6 @@ public final class SizedTable {
                 .map(SizedSSTable::data)
                 .filter(data -> data.newest() >= times.oldest())
                 .map(data -> data.during(times))
-                .toList());
-    }
-
-    /** Returns the ranges that any SSTable covers. */
-    public Coverage coverage() {
-        var distinct = new LinkedHashSet<Coverage>();
-        for (var sstable : sstables) {
-            sstable.data().pieces().forEach(piece -> distinct.add(piece.ranges()));
-        }
-        return Coverage.of(distinct.stream()
-                .flatMap(coverage -> coverage.ranges().stream())
                 .toList());
     }
 }
