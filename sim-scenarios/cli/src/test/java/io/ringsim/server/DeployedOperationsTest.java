@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * covers the other operations.
  */
 @Tag("processes")
+@Tag("nightly")
 @ExtendWith(HostLogs.class)
 class DeployedOperationsTest {
 

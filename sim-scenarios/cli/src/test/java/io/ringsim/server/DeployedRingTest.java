@@ -92,6 +92,7 @@ class DeployedRingTest {
         stopAll();
     }
 
+    @Tag("nightly")
     @Test
     void aRepairRestoresACorruptReplicaWithoutARestartAndAHostThenJoins() throws Exception {
         begin();

@@ -47,6 +47,7 @@ class QuietOperationTest {
         assertNoWarning(host);
     }
 
+    @Tag("nightly")
     @Test
     void threeHostsFoundRestartGrowShrinkAndStopWithoutAWarning() throws IOException {
         var seeds = List.of(lan.place("h1"), lan.place("h2"), lan.place("h3"));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Starts processes from the {@code storage-conf.xml} in the deployment guide. */
 @Tag("processes")
+@Tag("nightly")
 @ExtendWith(HostLogs.class)
 class StorageConfGuideTest {
 

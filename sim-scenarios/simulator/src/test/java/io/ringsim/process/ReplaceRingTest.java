@@ -141,7 +141,7 @@ class ReplaceRingTest {
         }
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @Test
     void quorumReadsSeeEarlierQuorumWritesDuringAReplacement() {
         var violations = new ArrayList<String>();

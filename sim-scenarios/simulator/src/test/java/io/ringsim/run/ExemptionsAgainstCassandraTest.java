@@ -40,6 +40,7 @@ class ExemptionsAgainstCassandraTest {
         return Stream.of(Rule.values()).filter(rule -> ofRingsim.contains("| `" + rule + "` |"));
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @MethodSource("rules")
     void cassandraDoesNoBetterUnlessTheTradeOffIsListed(Rule rule) throws IOException {

@@ -7,6 +7,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
@@ -36,7 +37,8 @@ class RecipesTest {
                     .filter(name -> !name.startsWith("_"))
                     .sorted()
                     .toList();
-            return names.stream().flatMap(name -> Stream.of(Arguments.of(name, "ringsim"), Arguments.of(name, "5.0")));
+            var profiles = TestTier.choose(List.of("ringsim"), List.of("ringsim", "5.0"));
+            return names.stream().flatMap(name -> profiles.stream().map(profile -> Arguments.of(name, profile)));
         }
     }
 

@@ -160,6 +160,7 @@ class PlanBoundsTest {
         assertThat(ran.json().at("/doubts/0/inputs").toString()).contains("nodetool tablestats");
     }
 
+    @Tag("nightly")
     @Test
     void aCertainVerdictFromStatusAndFreeSpaceAgreesWithThatFromAllInputs() throws IOException {
         var certainExitCodes = new ArrayList<Integer>();

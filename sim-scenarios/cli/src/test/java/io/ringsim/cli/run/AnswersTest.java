@@ -163,6 +163,7 @@ class AnswersTest {
                 .contains("Verdict: will work");
     }
 
+    @Tag("nightly")
     @Test
     void eachRecipeFitsOnAScreen() throws IOException {
         try (var files = Files.list(Path.of(System.getProperty("ringsim.root"), "examples/recipes"))) {
