@@ -17,9 +17,16 @@ public final class HostConfigs {
     /**
      * The overrides that a simulation needs. Logging is off because Akka logs by sending messages, so the log level would
      * change a run. Write coalescing is off because the TCP writer would wait for more data while no virtual time passes.
+     * The join checks of Cluster Sharding are off because they enlarge a message, so the class path would change a run.
      */
-    static final Config SIMULATED =
-            ConfigFactory.parseString("akka.loglevel = OFF, akka.stream.materializer.io.tcp.coalesce-writes = 0");
+    static final Config SIMULATED = ConfigFactory.parseString("""
+        akka.loglevel = OFF
+        akka.stream.materializer.io.tcp.coalesce-writes = 0
+        akka.cluster.configuration-compatibility-check.checkers {
+          akka-cluster-sharding = ""
+          akka-cluster-sharding-hash-extractor = ""
+        }
+        """);
 
     private static final Path NAME = Path.of("ring.host_config");
 
