@@ -82,6 +82,7 @@ public final class SimulatedHost implements HostDisks {
     /** The requests to join that wait for the outcome of an attempt. */
     private final List<Node.Operate> pendingJoins = new ArrayList<>();
 
+    /** The nodes whose join has ever been cancelled. A host refuses to resume a join that is no longer cancelled. */
     private final List<NodeId> cancelledJoins = new ArrayList<>();
 
     private final WrongDirectories wrongDirectories;
@@ -534,11 +535,13 @@ public final class SimulatedHost implements HostDisks {
         @Override
         public void onStopped(NodeId node, Optional<String> problem) {
             simulation.events().schedule(0, () -> {
-                boolean isRestartedByCancellation = problem.isEmpty() && cancelledJoins.contains(node);
-                if (isStopping || isRestartedByCancellation) {
+                if (isStopping) {
                     return;
                 }
-                if (problem.isPresent()) {
+                if (problem.isEmpty() && cancelledJoins.contains(node)) {
+                    // The host itself restarts the node, and its peers rightly mark it down.
+                    ring.onNodeEvent(new Node.ModeChanged(node, Mode.STARTING));
+                } else if (problem.isPresent()) {
                     String reason = "could not start: " + problem.get();
                     ring.processes()
                             .restartLater(ring.node(node), Shutdown.KILL, reason, NodeProcesses.START_RETRY_DELAY);

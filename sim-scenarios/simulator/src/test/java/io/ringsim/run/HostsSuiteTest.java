@@ -472,7 +472,10 @@ class HostsSuiteTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 
-    /** Found by seed 27 of the suite: the operator stopped the whole host, whose member then blocked the replacement. */
+    /**
+     * Found by seed 27 of the suite: the operator stopped the whole host, whose member then blocked the replacement. A
+     * check also took the node for running while the cancellation of its join restarted it.
+     */
     @Test
     void aHalfJoinedHostKeepsRunningWhileADeadHostIsReplaced() {
         var run = run(parse("""
@@ -486,8 +489,8 @@ class HostsSuiteTest {
               - { at: 1s, do: bootstrap, node: n7, rack: r2, retry: 10s }
               - { at: 1s, do: bootstrap, node: n8, rack: r2, retry: 10s }
               - { when: "n7 is NORMAL", fault: kill, node: n3 }
-              - { at: 30s, do: replace, dead: n3, node: n9, retry: 10s }
-              - { at: 30s, do: replace, dead: n4, node: n10, retry: 10s }
+              - { at: 70s, do: replace, dead: n3, node: n9, retry: 10s }
+              - { at: 70s, do: replace, dead: n4, node: n10, retry: 10s }
             expect: [{ operation: bootstrap n8, outcome: failed }, { node: n8, state: NORMAL }, { node: n10, state: NORMAL }]
             """), 1);
 
