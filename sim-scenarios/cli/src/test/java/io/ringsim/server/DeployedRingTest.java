@@ -3,6 +3,7 @@ package io.ringsim.server;
 import static io.ringsim.server.TestHost.awaitUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.sstable.SSTableFiles;
 import io.ringsim.storage.sstable.SSTableVerifier;
@@ -72,7 +73,7 @@ class DeployedRingTest {
 
         leave(hosts.get(0));
 
-        for (int round = 0; round < Integer.getInteger("ringsim.rounds", 1); round++) {
+        for (int round = 0; round < Integer.getInteger("ringsim.rounds", TestTier.choose(1, 2)); round++) {
             killAndStartAgain(hosts.get(round % 2));
             cutOffAndHeal(hosts.get(1 - round % 2));
             if (round > 0) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.server.DeploymentFiles.Part;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts pods as the Kubernetes manifests and the guide describe them, without Kubernetes. With
- * {@code -Dringsim.guide.whole=true}, a pod also comes back at another address, and a fourth pod joins and leaves.
+ * Starts pods as the Kubernetes manifests and the guide describe them, without Kubernetes. In the nightly tier,
+ * a pod also comes back at another address, and a fourth pod joins and leaves.
  */
 @ExtendWith(HostLogs.class)
 class KubernetesManifestsTest {
@@ -177,7 +178,7 @@ class KubernetesManifestsTest {
             try (var later = network.connect(first.address(), cqlPort)) {
                 StandInNetwork.assertUses(later, addresses(pods));
             }
-            if (Boolean.getBoolean("ringsim.guide.whole")) {
+            if (TestTier.choose(/* byDefault= */ false, /* full= */ true)) {
                 recreateAndScale(network, pods, session);
             }
         }
