@@ -52,12 +52,15 @@ class NoFalseAlarmsTest {
     }
 
     @AfterEach
-    void stop() {
+    void stop(Simulation ofTheSeed) {
         kit.shutdownTestKit();
         assertThat(simulation.failures()).isEmpty();
         assertThat(simulation.injections())
                 .extracting(Injection::target)
                 .noneMatch(target -> target.endsWith("/user") || target.contains("testProbe"));
+        if (simulation != ofTheSeed) {
+            simulation.close();
+        }
     }
 
     private ActorRef<ActorRef<String>> echo(Duration after) {
