@@ -277,7 +277,10 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /**
      * Reports that a peer has a later schema or topology. The node actor catches up, and then updates the coordinator.
      */
-    public record SchemaBehind(NodeId peer) implements ForNode {}
+    public record SchemaBehind(NodeId peer) implements ForNode {
+        /** The minimum interval between two reports about the same peer. */
+        public static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+    }
 
     /** Requests a schema change, which is not applied if the current schema differs from {@code from}. */
     public record ProposeSchema(Schema from, Schema to, ActorRef<? super SchemaOutcome> replyTo) implements ForNode {}

@@ -5,7 +5,6 @@ import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -17,9 +16,6 @@ import java.util.function.Predicate;
 final class SchemaWaits {
     private static final int MAX_REQUESTS = 10_000;
     private static final long MAX_BYTES = 32 << 20;
-
-    /** The minimum interval between two reports that the same peer has a later schema. */
-    private static final Duration REPORT_INTERVAL = Duration.ofMillis(100);
 
     /**
      * A waiting request.
@@ -47,7 +43,7 @@ final class SchemaWaits {
     void requestCatchUp(NodeId peer) {
         long now = Clock.of(context.getSystem()).nanos();
         var last = reportedAt.get(peer);
-        if (last == null || now - last >= REPORT_INTERVAL.toNanos()) {
+        if (last == null || now - last >= Coordinator.SchemaBehind.MIN_INTERVAL.toNanos()) {
             reportedAt.put(peer, now);
             setup.node().tell(new Coordinator.SchemaBehind(peer));
         }

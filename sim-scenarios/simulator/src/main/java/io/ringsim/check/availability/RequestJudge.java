@@ -4,6 +4,7 @@ import io.ringsim.check.exemption.Assessment;
 import io.ringsim.check.exemption.Assessment.Standing;
 import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.client.RequestListener.Result;
+import io.ringsim.coordinator.Coordinator.SchemaBehind;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.network.simulated.NetworkObserver;
@@ -94,11 +95,10 @@ final class RequestJudge {
 
     /** Judges a timeout by the measured delays. A slow replica is overloaded, or is still recovering from a fault. */
     private Judgement judgeSpeed(SentRequest sent, Assessment replicas, Duration waited) {
-        // A replica that speculative retry asks in place of a faulty one has only the time after the speculation delay.
-        var speculation = replicas.nodes(Standing.SUSPECT).isEmpty()
-                ? Optional.<Duration>empty()
-                : ring.peekState(ring.node(sent.coordinator()))
-                        .flatMap(state -> speculations.delay(sent.request(), state, sent.began()));
+        // A replica that is asked in place of a stalled one has only the time after the speculation delay.
+        var speculation = ring.peekState(ring.node(sent.coordinator()))
+                .flatMap(state -> speculations.delay(sent.request(), state, sent.began()))
+                .filter(delay -> isAnyStalled(sent, replicas, delay));
         var available = waited.minus(speculation.orElse(Duration.ZERO));
         var measured = assessor.assess(
                 sent.request(), sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
@@ -106,6 +106,26 @@ final class RequestJudge {
         var exemption = RequestRules.undetectedFault(measured, /* mayHaveWaited= */ true)
                 .or(() -> RequestRules.overload(measured, isCoordinatorSlow));
         return Judgement.of(exemption, measured);
+    }
+
+    /** Returns whether a replica was faulty, or was held up for the given time by a fetch of the metadata log. */
+    private boolean isAnyStalled(SentRequest sent, Assessment replicas, Duration time) {
+        return !replicas.nodes(Standing.SUSPECT).isEmpty()
+                || replicas.nodes(Standing.HEALTHY).stream()
+                        .anyMatch(replica -> fetchNanos(sent, sent.coordinator(), replica) >= time.toNanos());
+    }
+
+    /**
+     * Returns the network time of a fetch of the metadata log between two nodes, or 0 if they had the same topology. The
+     * fetch has its own connection, which can still be backing off after a fault.
+     */
+    private long fetchNanos(SentRequest sent, NodeId coordinator, NodeId replica) {
+        if (assessor.countTopologyChanges(coordinator, replica, sent.began()) == 0) {
+            return 0;
+        }
+        // A request starts no fetch of its own if an earlier request has only just started one.
+        long sinceNanos = sent.began().minus(SchemaBehind.MIN_INTERVAL).toNanos();
+        return metadataDelays.longestDelayNanos(coordinator, replica, sinceNanos);
     }
 
     /**
@@ -122,11 +142,7 @@ final class RequestJudge {
         hops += (request.maxHops() + 2.0) * changes;
         long linkNanos =
                 delays.longestDelayNanos(coordinator, replica, sent.began().toNanos());
-        // The fetch has its own connection, which can still be backing off after a fault.
-        long fetchNanos = changes == 0
-                ? 0
-                : metadataDelays.longestDelayNanos(
-                        coordinator, replica, sent.began().toNanos());
+        long fetchNanos = fetchNanos(sent, coordinator, replica);
         long diskNanos = ring.node(replica).busyNanos() - sent.diskBusyNanos().getOrDefault(replica, 0L);
         return hops * (linkNanos + syncDelayNanos / 2.0) + 2.0 * diskNanos + fetchNanos >= time.toNanos();
     }
