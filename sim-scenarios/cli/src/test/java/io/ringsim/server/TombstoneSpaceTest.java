@@ -53,9 +53,10 @@ class TombstoneSpaceTest {
                 cql.execute(atAll("INSERT INTO shop.brief (id) VALUES (" + id + ")"));
                 cql.execute(atAll("DELETE FROM shop.brief WHERE id = " + id));
             }
-            assertThat(hosts)
-                    .allSatisfy(
-                            host -> assertThat(sstablesAfterCompaction(host)).isOne());
+            // A repair during the writes streams SSTables, which can arrive or be compacting at this moment.
+            for (var host : hosts) {
+                Wait.until("one SSTable keeps the tombstones", () -> sstablesAfterCompaction(host) == 1);
+            }
 
             // Only now, because a replica rejects a write that has taken half of this time.
             cql.execute("ALTER TABLE shop.brief WITH gc_grace_seconds = 2");
