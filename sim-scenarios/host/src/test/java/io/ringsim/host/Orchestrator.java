@@ -5,6 +5,7 @@ import static io.ringsim.host.Members.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -274,8 +276,15 @@ final class Orchestrator {
             write(web());
             formCluster();
             simulation.runFor(Duration.ofSeconds(1));
+            started.forEach(Orchestrator::noteDowning);
             checkReadiness();
         }
+    }
+
+    /** A downed member can terminate before its subscriber has processed the event. */
+    private static void noteDowning(Pod pod) {
+        var reason = CoordinatedShutdown.get(pod.system).getShutdownReason();
+        pod.wasDowned |= reason.equals(Optional.of(CoordinatedShutdown.clusterDowningReason()));
     }
 
     private void checkReadiness() {
