@@ -132,6 +132,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             DiscardLog discards,
             ActorRef<? super Coordinator.DeliverHint> coordinator) {
         super(context);
+        context.setLoggerName(Hints.class);
         this.timers = timers;
         this.setup = setup;
         this.nextNumber = (long) setup.generation().getAsInt() << Integer.SIZE;

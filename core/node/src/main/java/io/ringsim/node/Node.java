@@ -339,6 +339,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             ActorRef<? super Event> watcher,
             NodeRecord storedRecord) {
         super(context);
+        context.setLoggerName(Node.class);
         this.settings = settings;
         this.requestSettings = new AtomicReference<>(settings.requests());
         this.watcher = watcher;

@@ -97,6 +97,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
             GossipSettings settings,
             Endpoint initialEndpoint) {
         super(context);
+        context.setLoggerName(Gossiper.class);
         int startCount = initialEndpoint.generation();
         this.timers = timers;
         this.gossip = gossip;

@@ -134,6 +134,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
             NodeIndex index,
             ClusterLayerSettings settings) {
         super(context);
+        context.setLoggerName(HostRegistry.class);
         this.timers = timers;
         this.clock = Clock.of(context.getSystem());
         this.index = index;

@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.Done;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.InvalidActorNameException;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -100,7 +101,7 @@ final class HostActor extends AbstractBehavior<Command> {
     /** See {@link RingNode#cancelRepair}. */
     record CancelRepair(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
 
-    private record DirectoriesChecked(Optional<String> refusal) implements Internal {}
+    private record DirectoriesChecked(Optional<String> refusal) implements Internal, DeadLetterSuppression {}
 
     record NodeEvent(Node.Event event) implements Internal {}
 

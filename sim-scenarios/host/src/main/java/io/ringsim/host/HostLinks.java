@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
 import io.ringsim.network.DirectNetwork;
 import io.ringsim.network.Network;
 import io.ringsim.network.remote.HostNetwork;
@@ -42,6 +44,13 @@ record HostLinks(Network network, Optional<DataChannels> channels) implements Au
      */
     static boolean hasArtery(ActorSystem<?> system) {
         return system.address().hasGlobalScope() && system.settings().config().getBoolean("akka.remote.artery.enabled");
+    }
+
+    /** Returns whether a member of the cluster is unreachable without having been stopped. */
+    static boolean hasUnreachableMember(ActorSystem<?> system) {
+        return hasArtery(system)
+                && Cluster.get(system).state().getUnreachable().stream()
+                        .anyMatch(member -> member.status() != MemberStatus.exiting());
     }
 
     /** Returns the network to other hosts, or empty without Artery. */

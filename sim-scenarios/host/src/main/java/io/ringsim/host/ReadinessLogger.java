@@ -7,8 +7,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.MemberStatus;
-import akka.cluster.typed.Cluster;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.schema.SchemaDrift;
 import io.ringsim.host.schema.SchemaFileUpdater;
@@ -144,14 +142,8 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
      * operator makes a host unready: by a leave or a drain, or by stopping other hosts.
      */
     private boolean hasFault(RingHost.State state) {
-        return state.nodes().stream().anyMatch(node -> node.problem().isPresent()) || hasUnreachableHost();
-    }
-
-    private boolean hasUnreachableHost() {
-        var system = getContext().getSystem();
-        return HostLinks.hasArtery(system)
-                && Cluster.get(system).state().getUnreachable().stream()
-                        .anyMatch(member -> member.status() != MemberStatus.exiting());
+        return state.nodes().stream().anyMatch(node -> node.problem().isPresent())
+                || HostLinks.hasUnreachableMember(getContext().getSystem());
     }
 
     private void logWarnings(Node.State node) {

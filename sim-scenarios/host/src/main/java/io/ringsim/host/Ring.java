@@ -182,7 +182,8 @@ public final class Ring implements Extension {
      * majority of them, or a quorum of every range. An outage of some ranges therefore leaves the member ready.
      *
      * <p>Then creates the tables that the ring lacks: the configured ones, and those of the selected persistence
-     * plugins. There is no timeout. Within ten seconds, a warning with the {@link #notReadyReason} is logged.
+     * plugins. There is no timeout. Within ten seconds, the {@link #notReadyReason} is logged at INFO. It is a
+     * warning if a member is unreachable, or if the reason is unchanged a minute later and no node of this member is joining.
      *
      * @return a stage that completes as soon as the ring is ready, or fails if this member's host has failed
      */

@@ -374,9 +374,11 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     }
 
     private void logNotReady(String reason) {
-        boolean isAwaited = !awaitingReady.isEmpty() || router.hasWaiting() || !supervisors.isEmpty();
-        if (isAwaited) {
-            readinessLog.onWaiting(reason, getContext().getLog());
+        boolean hasCaller = !awaitingReady.isEmpty() || router.hasWaiting();
+        if (hasCaller || !supervisors.isEmpty()) {
+            boolean hasFault = HostLinks.hasUnreachableMember(getContext().getSystem());
+            boolean blocksCaller = hasCaller && !view.hasJoiningNode(); // a join can take hours
+            readinessLog.onWaiting(reason, hasFault, blocksCaller, getContext().getLog());
         } else {
             readinessLog.reset();
         }

@@ -26,7 +26,9 @@ import io.ringsim.operation.StreamRanges;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A healthy ring adds nothing to its application's dead letters and warnings, from its start to its shutdown. */
@@ -41,6 +45,8 @@ import org.slf4j.LoggerFactory;
 @Tag("full")
 class QuietRingTest {
     private static final int KEYS = Ring.PAGE_SIZE + 10;
+
+    private static final String NOT_READY = "the ring is not ready: ";
 
     private final Members members = new Members();
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
@@ -108,6 +114,67 @@ class QuietRingTest {
                 .isTrue();
 
         assertQuiet();
+    }
+
+    /** The members run for longer than the ring needs to log why it is not ready. */
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "persistent-volumes"})
+    void membersThatStartAndStopOneByOneAreQuiet(String following) {
+        var common = Members.CLUSTER + "ringsim.host { role = store, follow-cluster = " + following + " }\n";
+        var web = start(common);
+        Ring.get(web).init();
+        var ready = Ring.get(web).ready();
+        var stores = new ArrayList<ActorSystem<Void>>();
+        for (var name : List.of("a", "b", "c")) {
+            members.runFor(15);
+            var store = start(common + "akka.cluster.roles = [store], ringsim.host.name = " + name);
+            Ring.get(store).init();
+            stores.add(store);
+        }
+        members.await(ready);
+        members.await(orders(web).put("key", "new"));
+        stopOneByOne(stores);
+
+        phase = "restart";
+        for (int i = 0; i < stores.size(); i++) {
+            stores.set(i, members.simulation.restart(stores.get(i)));
+            Ring.get(stores.get(i)).init();
+            members.runFor(15);
+        }
+        stores.forEach(store -> members.await(Ring.get(store).ready()));
+        assertThat(members.await(orders(web).get("key"))).contains("new");
+        stores.add(web);
+        stopOneByOne(stores);
+
+        assertThat(log.list).anyMatch(event -> event.getFormattedMessage().startsWith(NOT_READY));
+        assertQuiet();
+    }
+
+    @Test
+    void aQuorumThatIsLostInACrashIsAWarning() {
+        var all = members.hosts(3, Members.CLUSTER);
+
+        all.subList(1, 3).forEach(members.simulation::crash);
+        members.runFor(20);
+
+        assertThat(warnings("io.ringsim"))
+                .anyMatch(line -> line.startsWith(NOT_READY + "some ranges of keyspace shop"));
+    }
+
+    @Test
+    void aWaitForMembersThatDoNotComeBecomesAWarning() {
+        startInCluster("a");
+
+        members.runFor(30);
+        assertThat(warnings("io.ringsim")).isEmpty();
+        members.runFor(60);
+        assertThat(warnings("io.ringsim")).singleElement().asString().startsWith(NOT_READY);
+    }
+
+    /** Stops the members in an order that the seed decides. */
+    private void stopOneByOne(List<ActorSystem<Void>> all) {
+        Collections.shuffle(all, new Random(Long.getLong("ringsim.seed", 1)));
+        all.forEach(this::stop);
     }
 
     private ActorSystem<Void> startInCluster(String name) {
@@ -214,6 +281,7 @@ class QuietRingTest {
     private void assertQuiet() {
         assertThat(deadLetters).isEmpty();
         assertThat(warnings("io.ringsim")).isEmpty();
+        assertThat(warnings("akka.actor.ActorCell")).isEmpty(); // the logger of an actor with timers that sets no name
         assertThat(log.list)
                 .map(ILoggingEvent::getFormattedMessage)
                 .anyMatch(line -> line.contains("commit log replay"))

@@ -126,6 +126,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             int bodyBytesMax,
             Consumer<List<HostNetwork.Peer>> peersListener) {
         super(context);
+        context.setLoggerName(MessagingService.class); // with timers, Akka would detect ActorCell
         this.networkName = networkName;
         this.peersListener = peersListener;
         this.sharedQueueBytes = MemoryBudget.share(context.getSystem());
@@ -428,7 +429,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
 
     /** Closes a host connection and its node connections, without notifying the remote host. */
     private void removeConnection(HostConnection connection, String reason) {
-        getContext().getLog().info("closed the connection to {}: {}", connection, reason);
+        getContext().getLog().debug("closed the connection to {}: {}", connection, reason);
         byHost.remove(connection.host);
         byNumber.remove(connection.number);
         lastSeenOn.values().removeIf(candidate -> candidate.number == connection.number);

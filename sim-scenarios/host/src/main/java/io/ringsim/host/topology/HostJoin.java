@@ -84,6 +84,7 @@ public final class HostJoin {
 
     private HostJoin(
             ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup, List<Candidate> candidates) {
+        context.setLoggerName(HostJoin.class);
         this.context = context;
         this.timers = timers;
         this.setup = setup;
