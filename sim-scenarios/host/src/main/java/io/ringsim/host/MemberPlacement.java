@@ -11,11 +11,13 @@ import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.event.Level;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Checks that the replicas of an embedded ring are on different members of the application's cluster. */
@@ -66,13 +68,16 @@ final class MemberPlacement {
                 .toList();
     }
 
-    /** Describes each keyspace in which the loss of one member makes QUORUM unavailable, with a remedy. */
-    static List<String> warnings(RingKnowledge knowledge, Hosts hosts) {
+    /**
+     * Describes each keyspace in which the loss of one member makes QUORUM unavailable, with a remedy. A keyspace with a
+     * single replica asks for no redundancy, so its description has the level INFO, and any other WARN.
+     */
+    static Map<String, Level> findings(RingKnowledge knowledge, Hosts hosts) {
         var ring = knowledge.view().ring();
         Function<NodeId, Object> memberOf =
                 node -> hosts.hostOf(node).map(Object.class::cast).orElse(node);
         long members = ring.nodes().stream().map(memberOf).distinct().count();
-        var warnings = new ArrayList<String>();
+        var findings = new LinkedHashMap<String, Level>();
         for (var keyspace : knowledge.keyspaces()) {
             var strategy = keyspace.replication();
             int quorum = ConsistencyLevel.QUORUM.required(strategy, ring, "");
@@ -83,11 +88,12 @@ final class MemberPlacement {
                     .allMatch(replicaMembers -> survivesAnyLoss(replicaMembers, quorum));
             if (!survives) {
                 var remedy = quorumRemedy(strategy.replicationFactor(), members);
-                warnings.add("QUORUM in keyspace " + keyspace.name() + " does not survive the loss of one member; "
-                        + remedy);
+                findings.put(
+                        "QUORUM in keyspace " + keyspace.name() + " does not survive the loss of one member; " + remedy,
+                        strategy.replicationFactor() == 1 ? Level.INFO : Level.WARN);
             }
         }
-        return warnings;
+        return findings;
     }
 
     /** Returns whether a range keeps its quorum after the loss of any one member. The list has the member of each replica. */

@@ -14,9 +14,11 @@ import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.event.Level;
 
 /**
  * Polls the host, and logs changes that concern an operator: the host becomes ready or not ready for clients, a problem
@@ -53,7 +55,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private Optional<String> lastLogged = Optional.of("");
 
     private StoreProblems problems = StoreProblems.NONE;
-    private List<String> warnings = List.of();
+    private List<String> logged = List.of();
     private Optional<Node.State> lastChecked = Optional.empty();
 
     static Behavior<Command> create(
@@ -152,17 +154,21 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         if (hasSchemaFile || isAlreadyChecked(node)) { // SchemaFileUpdater logs the differences from a file
             return;
         }
-        var currentWarnings = new ArrayList<>(SchemaDrift.describeDifferences(
-                settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded));
+        var findings = new LinkedHashMap<String, Level>();
+        SchemaDrift.describeDifferences(
+                        settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded)
+                .forEach(difference -> findings.put(difference, Level.WARN));
         if (isEmbedded && HostLinks.hasArtery(system)) {
-            currentWarnings.addAll(MemberPlacement.warnings(node.knowledge(), hosts));
+            findings.putAll(MemberPlacement.findings(node.knowledge(), hosts));
         }
-        for (var warning : currentWarnings) {
-            if (!warnings.contains(warning)) {
-                getContext().getLog().warn("{}", warning);
+        var log = getContext().getLog();
+        findings.forEach((text, level) -> {
+            if (!logged.contains(text)) {
+                Consumer<String> writer = level == Level.WARN ? log::warn : log::info;
+                writer.accept(text);
             }
-        }
-        warnings = currentWarnings;
+        });
+        logged = List.copyOf(findings.keySet());
         lastChecked = Optional.of(node);
     }
 

@@ -27,6 +27,8 @@ final class RepairScheduler {
     /** The longest delay of one timer. Akka rejects a delay of more than 2^31 of its ticks. */
     private static final Duration TIMER_MAX = Duration.ofDays(1);
 
+    private static final String REPEATED = "the scheduled repair of {} is repeated in {}: {}";
+
     private final ActorContext<Event> context;
     private final TimerScheduler<Event> timers;
     private final RepairSchedule schedule;
@@ -35,8 +37,10 @@ final class RepairScheduler {
     /** The part of the delay that remains when the timer fires. */
     private Duration remainingDelay = Duration.ZERO;
 
-    /** The reason of the last failure, which is not logged twice in a row. */
+    /** The reason of the last warning, which is not logged twice in a row. */
     private String lastReason = "";
+    /** Whether the last repair has failed. A single failure is normal while a replica starts or restarts. */
+    private boolean hasFailed;
 
     private RepairScheduler(
             ActorContext<Event> context, TimerScheduler<Event> timers, RepairSchedule schedule, NodeId node) {
@@ -79,13 +83,17 @@ final class RepairScheduler {
     private Behavior<Event> onEnded(Operation.Outcome outcome) {
         var delay = schedule.delayAfter(outcome);
         var log = context.getLog();
-        if (outcome instanceof Operation.Completed) {
+        boolean isCompleted = outcome instanceof Operation.Completed;
+        if (isCompleted) {
             lastReason = "";
             log.info("the scheduled repair of {} has completed", node);
+        } else if (!hasFailed) {
+            log.info(REPEATED, node, Amounts.duration(delay), outcome.reason());
         } else if (!outcome.reason().equals(lastReason)) {
             lastReason = outcome.reason();
-            log.warn("the scheduled repair of {} is repeated in {}: {}", node, Amounts.duration(delay), lastReason);
+            log.warn(REPEATED, node, Amounts.duration(delay), lastReason);
         }
+        hasFailed = !isCompleted;
         awaitNextRepair(delay);
         return Behaviors.same();
     }

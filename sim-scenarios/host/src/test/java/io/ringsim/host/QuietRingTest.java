@@ -151,6 +151,22 @@ class QuietRingTest {
     }
 
     @Test
+    void aScheduledRepairIsAWarningOnlyIfItFailsTwice() {
+        var all = members.hosts(3, Members.CLUSTER + "ringsim.host.repair-interval = 2m");
+        stop(all.get(2));
+
+        assertThat(members.simulation.runUntil(this::hasRepairFailed, Duration.ofMinutes(3)))
+                .isTrue();
+        assertThat(warnings("io.ringsim")).isEmpty();
+        members.runFor(90);
+        assertThat(warnings("io.ringsim")).isNotEmpty().allMatch(line -> line.startsWith("the scheduled repair"));
+    }
+
+    private boolean hasRepairFailed() {
+        return log.list.stream().anyMatch(event -> event.getFormattedMessage().contains("Endpoint not alive"));
+    }
+
+    @Test
     void aQuorumThatIsLostInACrashIsAWarning() {
         var all = members.hosts(3, Members.CLUSTER);
 
