@@ -39,8 +39,9 @@ stage() {
   ./ringsim run "$work/scenarios/shop.yaml" --out "$work" "$@" || [ $? = 1 ]
 }
 
-./ringsim run examples/scale-in.yaml --out "$work"
-screenshot report 1440,656 "file://$work/latest/report.html"
+./ringsim run examples/join-and-leave.yaml --out "$work"
+./ringsim trace "$work/latest" op1-s2 PREPARE FILE RETRY COMPLETE -o "$images/session.svg"
+screenshot report 1440,1136 "file://$work/latest/report.html#at=12"
 
 stage 1-bootstrap
 part tutorial-bootstrap ':is(figure.ring, .now)' 11
@@ -60,9 +61,6 @@ stage 6-bug --seeds 11..20 --stop-at-first
 ./ringsim shrink "$work/latest" -o "$work/small.yaml"
 ./ringsim run "$work/small.yaml" --out "$work" || [ $? = 1 ]
 part tutorial-bug '#history svg' 0
-
-./ringsim run examples/recipes/scale-out.yaml --out "$work"
-./ringsim report "$work/latest" -o "$images/recipe-scale-out.svg"
 
 page playground 1200,760 7170 serve --port 7170
 page live-page 1200,1100 7180 up

@@ -18,7 +18,8 @@ interface SessionContent {
     void begin(List<TableId> sent, List<TableId> received);
 
     /**
-     * Queues a file for sending.
+     * Queues a file for sending. Thread-safe once {@link #begin} has returned, because each {@link TransferTask} calls
+     * it; only the session's actor calls the other methods.
      *
      * @param offset the offset to start from; the peer already has the bytes before it
      */

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("agent")
 @Tag("nightly")
 class PublicBugsTest {
+    private static final String REPORTS = "core/runtime/src/test/java/com/example/reports/PublicBugs.md";
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             hubConsumerMissesElements          | BroadcastHub.*push\\(1\\)
@@ -22,7 +24,7 @@ class PublicBugsTest {
     void theReportShowsTheCause(String bug, String cause) throws IOException {
         var report = DocumentedReports.of(PublicBugs.class, bug);
 
-        DocumentedReports.check("docs/reference/public-bugs.md", "PublicBugs#" + bug, report);
+        DocumentedReports.check(REPORTS, "PublicBugs#" + bug, report);
         assertThat(report).containsPattern("(?s)" + cause).doesNotContain("Interest", "remote-");
     }
 

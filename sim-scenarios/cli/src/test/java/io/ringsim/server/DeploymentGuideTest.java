@@ -27,7 +27,7 @@ class DeploymentGuideTest {
                 .run(
                         folder,
                         "RINGSIM_JAVA_OPTS=\"$RINGSIM_JAVA_OPTS " + TestHosts.DETECT_FAILURES + "\"\n",
-                        block -> !block.section().equals(StorageConfGuideTest.SECTION),
+                        block -> true,
                         "echo 'all done'\n");
 
         assertThat(output)

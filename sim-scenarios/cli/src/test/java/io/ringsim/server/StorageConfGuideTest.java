@@ -12,13 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts processes from the {@code storage-conf.xml} in the deployment guide. */
+/** Starts processes from the {@code storage-conf.xml} in its reference page. */
 @Tag("processes")
 @Tag("nightly")
 @ExtendWith(HostLogs.class)
 class StorageConfGuideTest {
 
-    static final String SECTION = "From Cassandra 0.6";
+    private static final String SECTION = "From Cassandra 0.6";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -26,7 +26,7 @@ class StorageConfGuideTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses three")
     void theyFormARingThatServesClients() throws IOException {
-        var output = Guide.read("docs/guides/deploy.md")
+        var output = Guide.read("docs/guides/deploy.md", "docs/reference/storage-conf.md")
                 .run(folder, "", block -> block.section().equals(SECTION) || block.definesAwaitNodes(), "");
 
         assertThat(output).contains("0x746561").doesNotContain("token map");

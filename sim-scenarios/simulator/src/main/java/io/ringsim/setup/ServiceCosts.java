@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /**
  * The CPU of a simulated node, and the CPU and disk time that its work takes. The page
- * {@code docs/design/load-model.md} gives the source of each default. Immutable and thread-safe.
+ * {@code docs/design/models.md} explains how to fit the defaults. Immutable and thread-safe.
  *
  * @param cores the number of cores
  * @param request the CPU time of a read or write on each replica, including its share of the coordinator's work

@@ -76,7 +76,7 @@ final class CommandReference {
 
             <!-- Generated from the commands' help and command-uses.properties by ReferencePagesTest. -->
 
-            Use this page to choose a command and to look up its options. `./ringsim COMMAND --help` has more examples.
+            Use this page to choose a command and to look up its options. `./ringsim COMMAND --help` has examples.
             All commands accept the [global options](#global-options), and use the same [exit codes](exit-codes.md). A subcommand also accepts the shared options of its command.
             """);
         uses.load(new StringReader(Repository.read(USES)));
@@ -128,7 +128,7 @@ final class CommandReference {
                 .append(details == null ? "" : " See " + details + ".")
                 .append(links.isEmpty() ? "" : " Shared options: " + links + ".")
                 .append("\n\n")
-                .append(block(synopsis + arguments(command) + footer(spec, details == null)));
+                .append(block(synopsis + arguments(command) + (details == null ? notes(spec) : "")));
         subcommands(command).forEach(subcommand -> text.append(sections(subcommand, groups)));
         return text.toString();
     }
@@ -154,14 +154,9 @@ final class CommandReference {
         return help.parameterList() + help.optionList();
     }
 
-    /** Returns the first example of the help, after its notes unless another page has those. */
-    private static String footer(CommandSpec spec, boolean withNotes) {
-        var parts = String.join("\n", spec.usageMessage().footer()).split("(?m)^Examples?:$", 2);
-        var example = parts[1].lines()
-                .filter(line -> line.contains(spec.qualifiedName()))
-                .findFirst()
-                .orElseThrow();
-        return (withNotes ? parts[0] : "\n") + "Example:\n" + example;
+    /** Returns the notes of the help, without its examples. */
+    private static String notes(CommandSpec spec) {
+        return String.join("\n", spec.usageMessage().footer()).split("\n+Examples?:\n", 2)[0];
     }
 
     private static String section(Group group, Map<String, OptionSpec> options) {
@@ -195,6 +190,9 @@ final class CommandReference {
     }
 
     private static String block(String text) {
+        if (text.isBlank()) {
+            return "";
+        }
         return block(new CommandLine(CommandSpec.create())
                 .setHelpSectionKeys(List.of("text"))
                 .setHelpSectionMap(Map.of("text", help -> text.replaceFirst("^\n+", ""))));

@@ -25,8 +25,11 @@ import picocli.CommandLine.ParameterException;
 /** Checks the commands of all pages without running them, including those in prose and those that are too slow to run. */
 class PageCommandsTest {
     /** Run by DeploymentGuideTest, StorageConfGuideTest and TlsGuideTest. */
-    private static final List<String> DEPLOYMENT_GUIDES =
-            List.of("docs/guides/deploy.md", "docs/guides/operate.md", "docs/guides/secure.md");
+    private static final List<String> DEPLOYMENT_GUIDES = List.of(
+            "docs/guides/deploy.md",
+            "docs/guides/operate.md",
+            "docs/guides/secure.md",
+            "docs/reference/storage-conf.md");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)[^\n]*\n(.*?)^```");
     private static final String WORD = "(?:\"[^\"]*\"|'[^']*'|[^\\s\"'|&;<>()])++";

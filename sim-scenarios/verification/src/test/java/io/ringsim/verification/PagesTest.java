@@ -19,12 +19,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PagesTest {
     private static final Path ROOT = Path.of(System.getProperty("ringsim.root", ".."));
 
+    /** {@link PrintedCommandsTest} compares the output with that of the command. */
     @Test
-    void theReadmeQuotesTheBenchmarks() {
-        var quoted = results("README.md", "Evidence");
+    void theReadmeOpensWithAShortScenarioAndItsWholeOutput() throws IOException {
+        var blocks = Guide.read("README.md").blocks();
 
-        assertThat(quoted).hasSizeGreaterThan(4).isEqualTo(results("docs/benchmarks.md", "Summary"));
-        assertThat(numbers(results("docs/zh/README.md", "证据"))).isEqualTo(numbers(quoted));
+        assertThat(blocks.get(0).text().lines()).hasSizeLessThanOrEqualTo(15);
+        assertThat(blocks.get(1).isCommands()).isTrue();
+        assertThat(Repository.read(".ci/run")).contains(blocks.get(1).text().strip());
+        assertThat(blocks.get(2).kind()).isEqualTo("text");
+        assertThat(blocks.get(2).text()).contains(": passed (").doesNotContain("...", "Warning");
+    }
+
+    @Test
+    void theChineseReadmeHasTheSameTimes() {
+        assertThat(numbers(results("docs/zh/README.md", "证据")))
+                .isNotEmpty()
+                .isEqualTo(numbers(results("README.md", "Evidence")));
     }
 
     /** Returns the rows of the table in a section. */

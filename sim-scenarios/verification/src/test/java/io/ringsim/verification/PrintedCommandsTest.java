@@ -86,12 +86,12 @@ class PrintedCommandsTest {
         mkdir -p docs examples
         cp -R '%1$s/docs/images' docs
         cp '%1$s/pom.xml' .
-        for input in cluster deployment experiments internals recipes tutorial join.yaml scale-in.yaml; do cp -R '%1$s/examples/'$input examples; done
+        for input in cluster deployment experiments internals recipes tutorial faults.yaml join-and-leave.yaml join.yaml scale-in.yaml; do cp -R '%1$s/examples/'$input examples; done
         """;
 
     /** The pages whose commands all start their own JVM. */
     private static final List<String> WITH_LAUNCHER =
-            List.of("README.md", "docs/guides/test-whole-hosts.md", "docs/guides/test-from-any-language.md");
+            List.of("README.md", "docs/guides/test-whole-hosts.md", "docs/guides/test-an-application.md");
 
     @TempDir
     private static Path jvmHome;
@@ -115,7 +115,6 @@ class PrintedCommandsTest {
         return Stream.concat(
                 Stream.of(
                         "docs/guides/tutorial.md",
-                        "docs/reference/failures.md",
                         "docs/reference/fidelity.md",
                         "docs/guides/find-a-bug.md",
                         "docs/guides/plan-a-change.md",
@@ -123,15 +122,13 @@ class PrintedCommandsTest {
                         "docs/guides/write-a-scenario.md",
                         "docs/guides/test-whole-hosts.md",
                         "docs/guides/run-a-suite.md",
-                        "docs/guides/recipes.md",
                         "docs/reference/faults.md",
                         "docs/reference/timeline.md",
                         "docs/reference/checks.md",
-                        "docs/reference/client-metrics.md",
-                        "docs/reference/experiments.md",
-                        "docs/guides/test-from-any-language.md",
-                        "docs/gallery.md",
-                        "docs/reference/cluster-inputs.md"),
+                        "docs/reference/run-metrics.md",
+                        "docs/guides/run-an-experiment.md",
+                        "docs/guides/test-an-application.md",
+                        "docs/gallery.md"),
                 TourTest.pages().stream());
     }
 
@@ -156,6 +153,12 @@ class PrintedCommandsTest {
     @MethodSource("coldPages")
     void theLauncherPrintsWhatThePageShows(String page) throws IOException {
         check(page);
+
+        if (page.equals("README.md")) {
+            assertThat(folder.resolve("out/session.svg"))
+                    .as("the README's diagram; docs/images/refresh.sh draws it")
+                    .hasSameBinaryContentAs(ROOT.resolve("docs/images/session.svg"));
+        }
     }
 
     @ParameterizedTest(allowZeroInvocations = true)

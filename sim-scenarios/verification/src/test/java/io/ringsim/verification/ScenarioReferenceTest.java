@@ -34,18 +34,16 @@ class ScenarioReferenceTest {
     private record Step(String heading, String description) {}
 
     private static final List<Section> MAPPINGS = List.of(
-            new Section("ring", "Use `ring` to describe a cluster by hand."),
-            new Section("datacenter", "Use several racks or datacenters to test the loss of one."),
-            new Section("import", "Use `import` to simulate your own cluster."),
-            new Section("keyspace", "Use several keyspaces if your tables differ in their replication."),
+            new Section("ring", "A cluster that you describe by hand."),
+            new Section("datacenter", "An entry of `datacenters`."),
+            new Section("import", "Your own cluster."),
+            new Section("keyspace", "An entry of `keyspaces`."),
             new Section(
                     "table",
                     "Give a table a size (`data_per_node` or `data`) to measure the streaming of terabytes. Give it"
                             + " `rows` to check the data, or to run clients. A ring can have both kinds."),
-            new Section("table_files", "Use `node_files` if you know the SSTables or snapshots of single nodes."),
-            new Section(
-                    "model",
-                    "Use `model` to match the `cassandra.yaml` and the hardware of your cluster, or to try other values."),
+            new Section("table_files", "An entry of `node_files`."),
+            new Section("model", "The `cassandra.yaml` and the hardware of your cluster."),
             new Section(
                     "workload",
                     "Add a workload to see what clients would notice. They measure latencies and errors, and"
@@ -90,7 +88,7 @@ class ScenarioReferenceTest {
         list("""
             ## expectation
 
-            Use `expect` for the requirements of your scenario, beyond the [checks of every run](checks.md). Each entry is a mapping, such as `{ operation: bootstrap n7, outcome: completed, within: 1h }` or `{ p99: 50ms, during: bootstrap n7 }`.""", keys(types.at("/expectation/oneOf").valueStream().toList()));
+            An entry of `expect` adds to the [checks of every run](checks.md): `{ operation: bootstrap n7, outcome: completed, within: 1h }` or `{ p99: 50ms, during: bootstrap n7 }`.""", keys(types.at("/expectation/oneOf").valueStream().toList()));
         page.append("## Value types\n\n");
         types.properties().stream()
                 .filter(type -> !SECTIONS.contains(type.getKey()))
@@ -123,8 +121,8 @@ class ScenarioReferenceTest {
                 }
             });
         }
-        page.append("### fault: a plug-in\n\nAny other name selects a [fault plug-in](plugins.md#fault). The other keys"
-                + " of the step are its options.\n\n");
+        page.append("### fault: a plug-in\n\nAny other name selects a [fault plug-in]"
+                + "(../guides/write-a-plugin.md#the-eight-kinds). The other keys of the step are its options.\n\n");
     }
 
     /** Describes the keys that only this step has, and names those that are described elsewhere. */
@@ -264,7 +262,7 @@ class ScenarioReferenceTest {
             if (first.startsWith("integer") && alternatives.contains("string")) {
                 return first; // the string is the same number with a suffix: 20k
             }
-            return String.join(" or ", alternatives).replace(" or list of " + first, ", or a list of them");
+            return String.join(" or ", alternatives).replace(" or list of " + first, ", or a list");
         }
         if (schema.has("items")) {
             return "list of " + type(schema.get("items"));
@@ -280,7 +278,7 @@ class ScenarioReferenceTest {
 
     private static String range(JsonNode schema) {
         return schema.has("maximum") && schema.get("maximum").asLong() < Integer.MAX_VALUE
-                ? " " + schema.path("minimum").asText("0") + " to " + schema.get("maximum")
+                ? " " + schema.path("minimum").asText("0") + ".." + schema.get("maximum")
                 : "";
     }
 }

@@ -36,8 +36,16 @@ class DeterminismTest {
             for (String suite : new Suites.Names()) {
                 Suites.members(suite).forEach(name -> shipped.add(suite(name)));
             }
-            for (String path :
-                    List.of("join.yaml", "scale-in.yaml", "experiments", "internals", "recipes", "tutorial")) {
+            for (String path : List.of(
+                    "faults.yaml",
+                    "join-and-leave.yaml",
+                    "join.yaml",
+                    "large-ring.yaml",
+                    "scale-in.yaml",
+                    "experiments",
+                    "internals",
+                    "recipes",
+                    "tutorial")) {
                 ScenarioDirectory.list(Path.of(arguments[0], path))
                         .forEach(file -> shipped.add(ScenarioReader.read(file)));
             }

@@ -37,7 +37,7 @@ import java.util.function.Predicate;
 /**
  * Decides what one member of the application's cluster does next under {@code follow-cluster}. The decision is a pure
  * function of the metadata log, as the member's node knows it, and of the cluster's state. {@code
- * docs/design/follow-cluster.md} has the rules, and explains why they are safe.
+ * docs/design/host.md} explains why the rules are safe.
  *
  * <p>A node is <i>ending</i> once it has announced in the log that its member is shutting down. With ephemeral volumes,
  * ending nodes take turns in the order of their announcements. Each one decommissions or, if that is not possible,

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.conformance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -140,9 +141,8 @@ class ConformanceTest {
                 .toList();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/benchmarks.md"})
-    void thePagesCountTheRecordingsThatAgree(String page) throws IOException {
+    @Test
+    void theReadmeCountsTheRecordingsThatAgree() throws IOException {
         var listed = listedAsDisagreeing();
         var all = new ArrayList<>(names());
         all.addAll(DiskRecording.names());
@@ -153,11 +153,9 @@ class ConformanceTest {
                 .filteredOn(names()::contains)
                 .hasSameElementsAs(
                         DIFFERENCES.stream().map(Difference::recording).toList());
-        assertThat(Files.readAllLines(ROOT.resolve(page)))
-                .filteredOn(line -> line.contains("that agree with the simulation"))
-                .singleElement()
-                .asString()
-                .endsWith("| " + agreeing + " of " + all.size() + " |");
+        assertThat(ROOT.resolve("README.md"))
+                .content(UTF_8)
+                .contains("agrees with " + agreeing + " of " + all.size() + " [recordings]");
     }
 
     /** A quantity must disagree that agrees with the right setting, so that a listed recording proves something too. */
