@@ -214,14 +214,7 @@ public final class Commands {
                 CommandLine.Help.defaultColorScheme(terminal.outIsTerminal() && terminal.color() ? Ansi.ON : Ansi.OFF));
         addHelp(commandLine);
 
-        var plainList = requireNonNull(commandLine.getHelpSectionMap().get(UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
-        commandLine
-                .getHelpSectionMap()
-                .put(
-                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                        help -> help.commandSpec().parent() == null
-                                ? renderCommandGroups(help)
-                                : plainList.render(help));
+        commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::renderCommandGroups);
         listCommandsBeforeOptions(commandLine);
         HelpText.wrapAt(Math.min(MAX_HELP_WIDTH, Math.max(MIN_HELP_WIDTH, terminal.columns())), commandLine);
     }

@@ -110,6 +110,14 @@ class CommandsTest {
     }
 
     @Test
+    void theHelpOfRunGroupsItsOptionsByTaskOnTwoScreens() {
+        var help = CommandResult.with("run", "--help").out();
+
+        assertThat(help).containsSubsequence("Select scenarios:", "--tag", "Compare with a baseline:", "--tolerance");
+        assertThat(help.lines()).hasSizeLessThanOrEqualTo(64);
+    }
+
+    @Test
     void theHelpOfPlanListsItsOperationsBeforeItsOptions() {
         assertThat(CommandResult.with("plan", "--help").out().split("\nOptions:\n", -1))
                 .satisfiesExactly(

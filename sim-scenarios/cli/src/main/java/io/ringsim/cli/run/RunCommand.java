@@ -36,7 +36,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -44,49 +43,26 @@ import picocli.CommandLine.Spec;
 /** The {@code run} command. */
 @Command(
         name = "run",
+        customSynopsis = "ringsim run [OPTIONS] FILE|DIR|SUITE...",
         description = "Runs scenarios in virtual time and reports whether they pass or fail.",
         footer = {
             "",
-            "Each run writes its events, metrics, result and HTML report to the folder OUT/NAME/SEED. Ctrl-C stops"
-                    + " a run early and saves the partial results.",
+            "A run writes its result and its HTML report to OUT/NAME/[VARIANT/]SEED. For CI, OUT also has junit.xml,"
+                    + " summary.md and index.html. A sweep that was interrupted resumes when it is run again.",
             "",
-            "A directory, several files or a built-in suite run in parallel, with one line for each scenario and then the failures."
-                    + " A directory is searched recursively, except for run folders and names that begin with '_' or '.'."
-                    + " The results for CI are junit.xml, summary.md, index.html and results.json in OUT.",
-            "",
-            "With --set, --vary or variants, the folder is OUT/NAME/VARIANT/SEED. A sweep prints means with confidence intervals, plots them in OUT/NAME/experiment.html, and resumes when it is run again.",
-            "",
-            "With --seeds, seeds that fail in the same way are grouped, and a run folder is written for the first seed of a group."
-                    + " --stop-at-first finds the smallest failing seed, regardless of --jobs.",
-            "",
-            "An operation that fails, is refused or leaves data missing fails the run, unless the scenario expects that outcome:",
-            "  expect: [{ operation: decommission n1, outcome: failed }]",
-            "",
-            "Exit codes:",
-            "  0    passed: the scenario completed and all checks passed",
-            "  1    failed: an operation, an invariant or an expectation failed, an expectation timed out, or a scenario regressed",
-            "  2    a scenario or an argument is invalid, and nothing was run; or a plug-in threw an exception",
-            "  3    undecided: nothing failed, but a limit was reached or an expectation was not checked",
-            "  5    a port is in use, or the disk or the heap is full",
-            "  70   a run ended with an internal error",
-            "  130  interrupted",
+            "Exit codes: 0 passed; 1 failed or regressed; 2 invalid input; 3 undecided; 5 port, disk or memory error;"
+                    + " 70 internal error; 130 interrupted, with the partial results saved.",
             "",
             "Examples:",
             "  ringsim run bootstrap",
-            "  ringsim run cassandra-pitfalls",
             "  ringsim run examples/recipes --tag replication --seeds 1..3",
-            "  ringsim run examples/internals/join.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap --vary model.stream_throughput_outbound=25MiB/s,100MiB/s --seeds 1..3",
-            "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
-            "  (umask 077; head -c 24 /dev/urandom | base64 > secret)",
-            "  ringsim run chaos --seeds 1..10000 --listen 127.0.0.1:25600 --secret-file secret",
-            "  ringsim run examples/internals/join.yaml --dry-run"
+            "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first"
         })
 public final class RunCommand implements Callable<Integer> {
 
     /** The description of the {@code --metric} option. */
-    static final String METRIC =
-            "The metrics to show, for example bootstrap.duration or 'clients.*.p99'. '*' selects all.";
+    static final String METRIC = "The metrics to show, such as bootstrap.duration, 'clients.*.p99' or '*'.";
 
     private static final String LOG_PROPERTY = "ringsim.log";
 
@@ -111,8 +87,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "DIR",
-            description =
-                    "Compares outcomes and metrics with the --out directory of an earlier run. A regression, which exceeds both the tolerance and the noise, exits with 1.")
+            description = "The --out directory of an earlier run. A regression exits with 1.")
     private Optional<String> baselineDirectory = Optional.empty();
 
     @Option(names = "--tolerance", paramLabel = "[METRIC=]N%", split = ",", description = Tolerances.DESCRIPTION)
@@ -121,16 +96,10 @@ public final class RunCommand implements Callable<Integer> {
     @Option(names = "--metric", paramLabel = "NAME", split = ",", description = METRIC)
     private List<String> metrics = new ArrayList<>();
 
-    @Option(
-            names = "--any-pass",
-            description =
-                    "Exits with 0 if at least one of the varied values passes, and none loses data. Use it for a search, such as --vary timeline.0.count=1..7.")
+    @Option(names = "--any-pass", description = "Exits with 0 if one of the varied values passes, and none loses data.")
     private boolean needsOnePass;
 
-    @Option(
-            names = "--dry-run",
-            description =
-                    "Validates the scenario and shows its ring and timeline, without running or writing anything.")
+    @Option(names = "--dry-run", description = "Validates the scenario, and only shows its ring and timeline.")
     private boolean dryRun;
 
     @Option(
@@ -144,8 +113,7 @@ public final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = {"-v", "--verbose"},
-            description =
-                    "Prints the operations, requests, checks and trace hash of a run, or the checks, probes and requests of a sweep. JSON always includes them.")
+            description = "Also prints the operations, requests, checks, probes and trace hash.")
     private boolean isVerbose;
 
     @Mixin
@@ -173,7 +141,7 @@ public final class RunCommand implements Callable<Integer> {
             outputOptions.removeAll(options);
             text.append("\n" + task.getKey() + ":\n" + help.optionListExcludingGroups(options));
         }
-        outputOptions.removeIf(OptionSpec::hidden);
+        outputOptions.removeIf(option -> option.hidden() || option.usageHelp() || option.versionHelp());
         return text + "\nControl the output:\n" + help.optionListExcludingGroups(outputOptions);
     }
 

@@ -31,8 +31,7 @@ final class ScenarioFilter {
             names = "--name",
             paramLabel = "TEXT",
             split = ",",
-            description =
-                    "Runs only the scenarios whose name or path contains one of these texts. '*' matches any text.")
+            description = "Runs only those whose name or path contains a text; '*' is a wildcard.")
     private List<String> names = new ArrayList<>();
 
     /** Returns the files that satisfy all options, and throws {@link BadInputException} if there are none. */

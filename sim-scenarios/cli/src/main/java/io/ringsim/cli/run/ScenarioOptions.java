@@ -54,14 +54,14 @@ final class ScenarioOptions {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Overrides a scenario value, for example model.ring_delay=10s or timeline.0.at=1m.")
+            description = "Overrides a value, such as model.ring_delay=10s or timeline.0.at=1m.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
             names = "--vary",
             paramLabel = "KEY=A,B,C",
             description =
-                    "Runs a sweep: one variant for each value, all with the same seeds. A value can be a range: 1..7, or 100GiB..200GiB:20GiB with a step. Repeat it to run every combination.")
+                    "Runs each value with the same seeds. A value can be a range, such as 1..7 or 1GiB..9GiB:2GiB. Repeat it to run every combination.")
     private List<String> variedSettings = new ArrayList<>();
 
     @Option(names = "--until", paramLabel = "TIME", description = "Stops the run at this virtual time.")

@@ -15,17 +15,13 @@ final class SweepOptions {
     /** The default budget of run folders, which the variants share. Each variant gets at least one folder. */
     private static final int KEPT_RUNS = 240;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description = "The number of parallel runs of a sweep or suite (default: one per core).")
+    @Option(names = "--jobs", paramLabel = "N", description = "The number of parallel runs (default: one per core).")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
-            description =
-                    "Accepts workers for a sweep or suite at this address (ringsim node --worker HOST:PORT). Requires a shared secret.")
+            description = "Accepts workers (ringsim node --worker HOST:PORT). Needs a secret.")
     String listen = "";
 
     @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
@@ -34,16 +30,13 @@ final class SweepOptions {
     @Option(names = "--stop-at-first", description = "Stops a sweep or suite at the first failing run.")
     boolean stopsAtFirst;
 
-    @Option(
-            names = "--fresh",
-            description = "Repeats every run of a sweep or suite, even if an earlier command saved its result.")
+    @Option(names = "--fresh", description = "Repeats the runs whose results an earlier command has saved.")
     boolean isFresh;
 
     @Option(
             names = "--keep",
             paramLabel = "N",
-            description = "Writes run folders for the first N seeds of each variant of a sweep (default: up to "
-                    + KEPT_SEEDS + ").")
+            description = "Writes run folders for the first N seeds (default: up to " + KEPT_SEEDS + ").")
     private Optional<Integer> keep = Optional.empty();
 
     void check() {

@@ -26,10 +26,11 @@ public final class HelpText {
 
     private HelpText() {}
 
-    /** Makes a command and its subcommands wrap their help at the given width. */
+    /** Makes a command and its subcommands wrap their help at the given width. Each keeps its own sections. */
     public static void wrapAt(int width, CommandLine line) {
-        var sections = line.getHelpSectionKeys();
-        var renderers = line.getHelpSectionMap();
+        var usage = line.getCommandSpec().usageMessage();
+        var sections = usage.sectionKeys();
+        var renderers = usage.sectionMap();
         IHelpSectionRenderer wrappingRenderer = help -> sections.stream()
                 .map(section -> renderers.getOrDefault(section, any -> "").render(help))
                 .collect(Collectors.joining())
@@ -37,9 +38,10 @@ public final class HelpText {
                 .map(text -> wrapLine(text, width) + System.lineSeparator())
                 .collect(Collectors.joining());
         // Replace picocli's sections with a single section that renders all of them and wraps the result.
-        line.setUsageHelpWidth(UNLIMITED_WIDTH);
-        line.setHelpSectionKeys(List.of("whole"));
-        line.setHelpSectionMap(Collections.singletonMap("whole", wrappingRenderer));
+        usage.width(UNLIMITED_WIDTH)
+                .sectionKeys(List.of("whole"))
+                .sectionMap(Collections.singletonMap("whole", wrappingRenderer));
+        line.getSubcommands().values().stream().distinct().forEach(subcommand -> wrapAt(width, subcommand));
     }
 
     private static String wrapLine(String line, int width) {
