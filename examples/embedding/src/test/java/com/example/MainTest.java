@@ -2,17 +2,29 @@ package com.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import ch.qos.logback.classic.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 class MainTest {
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void anOrderSurvivesTheReplacementOfAMember(@TempDir Path directory) {
-        assertThat(Main.run(directory)).isEqualTo(new Order("tea", 2));
-        assertThat(directory.resolve("web")).doesNotExist();
-        assertThat(directory.resolve("d/d-1")).isNotEmptyDirectory();
+    void theOrdersAreStreamedToANewMemberWithoutAWarningFromTheRing() {
+        try (var log = new CapturedLog()) {
+            Main.main(new String[0]);
+
+            assertThat(log.messages(Level.INFO, "com.example"))
+                    .map(line -> line.strip().replaceAll("\\d+ bytes", "N bytes"))
+                    .containsSubsequence(
+                            "member a has formed a ring",
+                            "member a wrote 50 orders",
+                            "b-1 sent PREPARE to a-1",
+                            "b-1 received PREPARE [shop.orders] (N bytes) from a-1",
+                            "b-1 received FILE 0 [shop.orders] (N bytes) from a-1",
+                            "b-1 sent COMPLETE to a-1",
+                            "member b has joined the ring",
+                            "member b read 50 orders, for 100 teas in total");
+            assertThat(log.messages(Level.WARN, "io.ringsim")).isEmpty();
+        }
     }
 }
