@@ -213,8 +213,8 @@ public final class AdminCommand implements Callable<Integer> {
         }
         throw BadInputException.in(
                 "--live",
-                "no ringsim up with a generated token has the admin address " + hostAddress,
-                "check the address; for a deployed host, or if up has --token-file, specify --token-file");
+                "no admin token is known for " + hostAddress,
+                "specify --token-file; for a ringsim up with a generated token, check the address");
     }
 
     private String readToken() {

@@ -179,7 +179,7 @@ class UpAdminTest {
     @Test
     void anAddressWithoutARingIsNamedBeforeTheMissingToken() {
         assertThat(CommandResult.with("admin", "heal", "--live", "127.0.0.1:1").err())
-                .contains("no ringsim up with a generated token has the admin address 127.0.0.1:1");
+                .contains("no admin token is known for 127.0.0.1:1");
     }
 
     @ParameterizedTest
