@@ -36,7 +36,7 @@ final class SweepOptions {
     @Option(
             names = "--keep",
             paramLabel = "N",
-            description = "Writes run folders for the first N seeds (default: up to " + KEPT_SEEDS + ").")
+            description = "Keeps the first N run folders, even if they pass (default: up to " + KEPT_SEEDS + ").")
     private Optional<Integer> keep = Optional.empty();
 
     void check() {
