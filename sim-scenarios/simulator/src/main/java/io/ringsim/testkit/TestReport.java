@@ -12,6 +12,7 @@ import io.ringsim.run.RingRunner;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.verdict.Warning;
 import io.ringsim.workload.History;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,25 +111,25 @@ final class TestReport implements RunListener {
         System.getLogger(RingScenario.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
 
-    /** Writes the run folder, and returns the failure with the seed, the command and the path of the report. */
+    /** Writes the run folder, and returns the failure with the run's warnings, the seed, the command and the report. */
     AssertionError saveFailure(Throwable thrown, Scenario scenario, RunResult result) {
         try {
-            return withDetails(
-                    thrown,
-                    result.seed(),
-                    save(scenario, result).resolve("report.html").toString());
+            var report = save(scenario, result).resolve("report.html");
+            return withDetails(thrown, result.warnings(), result.seed(), report.toString());
         } catch (RunFolderException unwritten) {
             return failureWithoutReport(thrown, result.seed(), unwritten);
         }
     }
 
     AssertionError failureWithoutReport(Throwable thrown, long seed, RuntimeException reason) {
-        return withDetails(thrown, seed, "none, because of " + reason);
+        return withDetails(thrown, List.of(), seed, "none, because of " + reason);
     }
 
-    private AssertionError withDetails(Throwable thrown, long seed, String report) {
-        return SeededTests.withDetails(
-                thrown, "Seed " + seed + " failed.\nRepeat: " + replayCommand + "\nReport: " + report);
+    private AssertionError withDetails(Throwable thrown, List<Warning> warnings, long seed, String report) {
+        var details = new StringBuilder();
+        warnings.forEach(warning -> details.append("Warning: " + warning + "\n"));
+        details.append("Seed " + seed + " failed.\nRepeat: " + replayCommand + "\nReport: " + report);
+        return SeededTests.withDetails(thrown, details.toString());
     }
 
     private Path save(Scenario scenario, RunResult result) {

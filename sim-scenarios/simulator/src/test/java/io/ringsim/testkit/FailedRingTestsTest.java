@@ -223,6 +223,18 @@ class FailedRingTestsTest {
         tests.get(tests.size() - 1).execute();
     }
 
+    @Test
+    void aFailureHasTheWarningsOfItsRun(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("a.yaml"), SMALL + """
+            timeline: [{ at: 1s, fault: corrupt-file, node: n1 }]
+            expect: [{ retries: { min: 1 } }]
+            """);
+
+        var test = RingScenario.files(folder.toString()).tests().findFirst().orElseThrow();
+
+        assertThatThrownBy(test.getExecutable()::execute).hasMessageContaining("Warning: corrupt-file n1 sent no file");
+    }
+
     private static Path folder(Class<?> type, String method) {
         return new TestMethod(type, method).folder().resolve("7");
     }
