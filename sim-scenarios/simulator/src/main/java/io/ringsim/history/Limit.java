@@ -59,7 +59,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         REPLACE_DELAY("replace delay and ring delay", "lower", "model.replace_delay and model.ring_delay"),
         FIXED_DELAY("fixed wait of the protocol", "", ""),
         DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),
-        STALL("waiting for %s", "", ""),
+        STALL("stalled by a fault at %s", "", ""),
         COORDINATION("waiting for other nodes or the disk", "", "");
 
         private final String text;
