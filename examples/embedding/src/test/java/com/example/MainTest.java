@@ -25,6 +25,7 @@ class MainTest {
                             "member b has joined the ring",
                             "member b read 50 orders, for 100 teas in total");
             assertThat(log.messages(Level.WARN, "io.ringsim")).isEmpty();
+            assertThat(log.messages(Level.WARN, "akka.actor")).isEmpty(); // the logger of an unnamed actor
         }
     }
 }

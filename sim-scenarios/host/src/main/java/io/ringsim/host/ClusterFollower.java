@@ -95,6 +95,8 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     private Duration pausedUntil = Duration.ZERO;
     private RepairSchedule repairs = RepairSchedule.DAILY;
     private Instant nextRepair = Instant.MAX;
+    /** Whether the last repair has failed. A single failure is normal while a replica starts or restarts. */
+    private boolean hasRepairFailed;
 
     /** The lines that are not logged again until a step completes. */
     private final Set<String> loggedLines = new LinkedHashSet<>();
@@ -286,8 +288,10 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         }
         runningStep = null;
         var request = operation.request();
+        boolean isFirstRepairAttempt = request instanceof Repair && !hasRepairFailed;
         if (request instanceof Repair) {
-            boolean wasInterrupted = isCancelled && !(outcome instanceof Operation.Completed);
+            hasRepairFailed = !(outcome instanceof Operation.Completed);
+            boolean wasInterrupted = isCancelled && hasRepairFailed;
             nextRepair =
                     clock.instant().plus(wasInterrupted ? RepairSchedule.RETRY_DELAY : repairs.delayAfter(outcome));
         }
@@ -299,8 +303,13 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         }
         if (!isCancelled) {
             pausedUntil = clock.now().plus(RETRY_DELAY);
-            warnOnce("the " + describe(request) + " did not complete, and is repeated while it is due: "
-                    + outcome.reason());
+            var line = "the " + describe(request) + " did not complete, and is repeated while it is due: "
+                    + outcome.reason();
+            if (isFirstRepairAttempt) {
+                getContext().getLog().info("{}", line);
+            } else {
+                warnOnce(line);
+            }
         }
         if (request instanceof Decommission && outcome instanceof Operation.Failed && node != null) {
             maybeStart(new FollowStep.Abort(request.node()), node, request.node()); // a LEAVING node blocks all joins

@@ -15,7 +15,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.event.Level;
@@ -55,7 +55,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private Optional<String> lastLogged = Optional.of("");
 
     private StoreProblems problems = StoreProblems.NONE;
-    private List<String> logged = List.of();
+    private Map<String, Level> logged = Map.of();
     private Optional<Node.State> lastChecked = Optional.empty();
 
     static Behavior<Command> create(
@@ -163,12 +163,12 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         }
         var log = getContext().getLog();
         findings.forEach((text, level) -> {
-            if (!logged.contains(text)) {
+            if (level != logged.get(text)) {
                 Consumer<String> writer = level == Level.WARN ? log::warn : log::info;
                 writer.accept(text);
             }
         });
-        logged = List.copyOf(findings.keySet());
+        logged = findings;
         lastChecked = Optional.of(node);
     }
 

@@ -377,8 +377,11 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         boolean hasCaller = !awaitingReady.isEmpty() || router.hasWaiting();
         if (hasCaller || !supervisors.isEmpty()) {
             boolean hasFault = HostLinks.hasUnreachableMember(getContext().getSystem());
-            boolean blocksCaller = hasCaller && !view.hasJoiningNode(); // a join can take hours
-            readinessLog.onWaiting(reason, hasFault, blocksCaller, getContext().getLog());
+            var wait = hasCaller ? ReadinessLog.Wait.CALLER : ReadinessLog.Wait.HOST;
+            if (view.hasJoiningNode()) {
+                wait = ReadinessLog.Wait.JOIN;
+            }
+            readinessLog.onWaiting(reason, hasFault, wait, getContext().getLog());
         } else {
             readinessLog.reset();
         }

@@ -150,16 +150,18 @@ class QuietRingTest {
         assertQuiet();
     }
 
-    @Test
-    void aScheduledRepairIsAWarningOnlyIfItFailsTwice() {
-        var all = members.hosts(3, Members.CLUSTER + "ringsim.host.repair-interval = 2m");
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "persistent-volumes"})
+    void aScheduledRepairIsAWarningOnlyIfItFailsTwice(String following) {
+        var settings = "ringsim.host { repair-interval = 2m, follow-cluster = %s }";
+        var all = members.hosts(3, Members.CLUSTER + settings.formatted(following));
         stop(all.get(2));
 
         assertThat(members.simulation.runUntil(this::hasRepairFailed, Duration.ofMinutes(3)))
                 .isTrue();
         assertThat(warnings("io.ringsim")).isEmpty();
         members.runFor(90);
-        assertThat(warnings("io.ringsim")).isNotEmpty().allMatch(line -> line.startsWith("the scheduled repair"));
+        assertThat(warnings("io.ringsim")).isNotEmpty().allMatch(line -> line.contains("Endpoint not alive"));
     }
 
     private boolean hasRepairFailed() {
@@ -185,6 +187,30 @@ class QuietRingTest {
         assertThat(warnings("io.ringsim")).isEmpty();
         members.runFor(60);
         assertThat(warnings("io.ringsim")).singleElement().asString().startsWith(NOT_READY);
+    }
+
+    @Test
+    void aQuorumThatStaysLostAfterOrderlyStopsBecomesAWarning() {
+        var all = members.hosts(3, Members.CLUSTER);
+        all.subList(1, 3).forEach(this::stop);
+
+        members.runFor(180);
+        assertThat(warnings("io.ringsim")).isEmpty();
+        members.runFor(180);
+        assertThat(warnings("io.ringsim")).isNotEmpty().allMatch(line -> line.startsWith(NOT_READY));
+    }
+
+    @Test
+    void aSingleReplicaIsNoWarningButTwoReplicasAre() {
+        var all = members.hosts(3, Members.CLUSTER + "ringsim.host.keyspaces.shop.replication.replication_factor = 1");
+        members.runFor(10);
+        assertThat(warnings("io.ringsim")).isEmpty();
+
+        var alter = "ALTER KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}";
+        members.await(Ring.get(all.get(0)).execute(alter, QUORUM));
+        members.runFor(10);
+
+        assertThat(warnings("io.ringsim")).anyMatch(line -> line.startsWith("QUORUM in keyspace shop"));
     }
 
     /** Stops the members in an order that the seed decides. */

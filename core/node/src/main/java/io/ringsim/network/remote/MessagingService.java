@@ -429,7 +429,11 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
 
     /** Closes a host connection and its node connections, without notifying the remote host. */
     private void removeConnection(HostConnection connection, String reason) {
-        getContext().getLog().debug("closed the connection to {}: {}", connection, reason);
+        if (connection.isOpen()) {
+            getContext().getLog().info("closed the connection to {}: {}", connection, reason);
+        } else { // repeated for as long as the remote host is down
+            getContext().getLog().debug("could not connect to {}: {}", connection, reason);
+        }
         byHost.remove(connection.host);
         byNumber.remove(connection.number);
         lastSeenOn.values().removeIf(candidate -> candidate.number == connection.number);
