@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.JavacTask;
+import io.ringsim.server.Guide;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -101,6 +102,17 @@ class ApiExamplesTest {
 
         assertThat(examples).isNotEmpty();
         assertThat(compileErrors(examples)).isEmpty();
+    }
+
+    @Test
+    void theMainClassOfTheEmbeddingGuideCompiles() throws IOException {
+        var main = Guide.read("docs/guides/embed.md").blocks().stream()
+                .filter(block -> block.text().contains("class Main"))
+                .map(block -> source(URI.create("embed.md"), block.text().replace("public class", "class")))
+                .toList();
+
+        assertThat(main).hasSize(1);
+        assertThat(compileErrors(main)).isEmpty();
     }
 
     @Test

@@ -52,8 +52,8 @@ import java.util.function.Predicate;
 
 /**
  * Runs a topology change that is recorded in the metadata log. A change consists of three log entries, which are separated by
- * <em>barriers</em>: waits until enough replicas have confirmed that they know the newest entry. Each state of
- * {@code docs/design/topology.md} is one method, in this order:
+ * <em>barriers</em>: waits until enough replicas have confirmed that they know the newest entry. The page
+ * {@code docs/design/topology.md} explains why. Each state is one method, in this order:
  * <ol>
  *   <li>{@link #preparing}: the new replicas set aside any old data that they have in the ranges that they will gain.
  *   <li>{@link #starting}: the first entry makes the new replicas pending. From then on, a write must meet its consistency

@@ -1,4 +1,4 @@
-/** What the guide AKKA-TESTS.md prints for those who test actors. */
+/** The examples that the README and the guides show of testing actors. */
 @NullMarked
 package io.ringsim.runtime.example;
 
