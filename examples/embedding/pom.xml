@@ -47,6 +47,10 @@
       <!-- Brings Jackson, whose version RingSim then uses. -->
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-serialization-jackson_2.13</artifactId>
+      <exclusions>
+        <!-- RingSim brings its successor, which has the same packages. -->
+        <exclusion><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>

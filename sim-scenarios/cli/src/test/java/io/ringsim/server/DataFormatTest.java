@@ -31,9 +31,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Starts hosts on the data directories of all format versions so far. {@code -Dringsim.golden=write} creates the fixture
- * of the current version if it is missing. Never replace the fixture of a released version: raise
- * {@link DataFormat#VERSION} instead.
+ * Starts hosts on the data directories of all format versions so far. If a change makes this test fail, keep reading the
+ * old format. If an earlier release could not read the new files, also raise {@link DataFormat#VERSION}.
+ *
+ * <p>{@code -Dringsim.golden=write} creates the fixture of the current version if it is missing. Never replace the
+ * fixture of a released version.
  */
 @ExtendWith(HostLogs.class)
 class DataFormatTest {

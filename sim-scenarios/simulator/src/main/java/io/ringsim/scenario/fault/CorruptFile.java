@@ -30,7 +30,8 @@ public record CorruptFile(NodeId node, int files) implements NodeFault {
     @Override
     public void inject(InjectionContext context) {
         context.findTarget(this, node).ifPresent(target -> {
-            var onMatch = context.recordPending(this, node + ", " + files + " files", node + " sent no file");
+            var unmatched = node + " sent no file; name a sender, such as a source of a bootstrap";
+            var onMatch = context.recordPending(this, node + ", " + files + " files", unmatched);
             target.disk().corruptSentFiles(files, onMatch);
         });
     }
