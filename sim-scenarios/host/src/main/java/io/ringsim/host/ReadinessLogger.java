@@ -55,7 +55,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private Optional<String> lastLogged = Optional.of("");
 
     private StoreProblems problems = StoreProblems.NONE;
-    private Map<String, Level> logged = Map.of();
+    private Map<String, Level> logged = new LinkedHashMap<>();
     private Optional<Node.State> lastChecked = Optional.empty();
 
     static Behavior<Command> create(
