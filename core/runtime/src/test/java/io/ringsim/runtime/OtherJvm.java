@@ -8,11 +8,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs a main class in a child JVM, and returns its output. */
 public final class OtherJvm {
     private static final String OTHER_JAVA_HOME = "RINGSIM_OTHER_JAVA_HOME";
+
+    /** The longest child, a sweep of the nightly determinism check, takes a few minutes. */
+    private static final int TIMEOUT_MINUTES = 30;
 
     /**
      * Options for a short-lived JVM, in which the optimizing compiler does not pay off and first touching memory is the
@@ -35,19 +39,27 @@ public final class OtherJvm {
         return run(javaHome, arguments);
     }
 
-    /** Returns the child JVM's output, or throws if the JVM failed. */
+    /** Returns the child JVM's output, or throws if the JVM failed or timed out. */
     public static List<String> run(Path javaHome, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(javaHome.resolve("bin").resolve("java").toString());
         command.addAll(arguments);
         try {
             var errors = Files.createTempFile("other-jvm", ".err");
-            var process =
-                    new ProcessBuilder(command).redirectError(errors.toFile()).start();
-            var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() != 0) {
+            var printed = Files.createTempFile("other-jvm", ".out");
+            var process = new ProcessBuilder(command)
+                    .redirectOutput(printed.toFile())
+                    .redirectError(errors.toFile())
+                    .start();
+            if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+                process.destroyForcibly();
+                throw new IllegalStateException(command + " timed out; see " + printed + " and " + errors);
+            }
+            var output = new String(Files.readAllBytes(printed), StandardCharsets.UTF_8);
+            if (process.exitValue() != 0) {
                 throw new IllegalStateException(command + " failed:\n" + output + Files.readString(errors));
             }
+            Files.delete(printed);
             Files.delete(errors);
             return output.lines().toList();
         } catch (IOException | InterruptedException failure) {
