@@ -54,7 +54,9 @@ class RollingUpgradeTest {
         TestHost.awaitUp(hosts, 3);
 
         try (var session = TestHosts.driver("127.0.0.1", cqlPort).build()) {
-            session.execute("CREATE TABLE shop.load (id int PRIMARY KEY, v int)");
+            // A new coordinator speculates after half the read timeout, by default 2.5s. Half the long timeout of this
+            // test exceeds a restart, so a read would wait for one stopped host, and then ask the next stopped one.
+            session.execute("CREATE TABLE shop.load (id int PRIMARY KEY, v int) WITH speculative_retry = '2500ms'");
             var clients = Stream.generate(() -> new Thread(() -> load(session)))
                     .limit(4)
                     .toList();
