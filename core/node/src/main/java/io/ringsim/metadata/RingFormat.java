@@ -37,7 +37,7 @@ public record RingFormat(int agreed, List<Upgraded> upgraded) {
         upgraded = List.copyOf(upgraded);
     }
 
-    /** Returns the newest format that this release understands. Raise it once in each release that changes a format. */
+    /** Returns the newest format that this release understands. Raise it with each change of a format. */
     public static int supported() {
         return 1;
     }

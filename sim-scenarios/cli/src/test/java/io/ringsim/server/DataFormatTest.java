@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Starts hosts on the data directories of all format versions so far. If a change makes this test fail, keep reading the
  * old format. If an earlier release could not read the new files, also raise {@link DataFormat#VERSION}.
  *
- * <p>{@code -Dringsim.golden=write} creates the fixture of the current version if it is missing. Never replace the
- * fixture of a released version.
+ * <p>{@code -Dringsim.golden=write} creates the fixture of a new version. Never replace a fixture: deployed hosts have
+ * such directories.
  */
 @ExtendWith(HostLogs.class)
 class DataFormatTest {
@@ -59,6 +59,7 @@ class DataFormatTest {
     void aHostServesTheDataDirectoryOfEveryVersion(int version) throws IOException {
         var fixture = FIXTURES.resolve("version-" + version + ".zip");
         if (version == DataFormat.VERSION
+                && version > 1
                 && !Files.exists(fixture)
                 && System.getProperty("ringsim.golden", "").equals("write")) {
             writeFixture(fixture);

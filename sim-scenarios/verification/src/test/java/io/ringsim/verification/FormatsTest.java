@@ -68,7 +68,9 @@ class FormatsTest {
         int newest = RingFormat.supported();
         IntStream.range(RingFormat.FIRST, newest).forEach(FormatsTest::assertCompatibleWith);
         var file = Repository.ROOT.resolve(fileOf(newest));
-        if (!Files.exists(file) && System.getProperty("ringsim.golden", "").equals("write")) {
+        if (newest > RingFormat.FIRST
+                && !Files.exists(file)
+                && System.getProperty("ringsim.golden", "").equals("write")) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, generate());
         }
@@ -80,9 +82,9 @@ class FormatsTest {
                         .filter(name -> !golden.containsKey(name)
                                 || !golden.get(name).layout().equals(LAYOUTS.get(name))))
                 .as(
-                        "types that are new or have grown since format %d. Raise RingFormat.supported(), or delete %s if no release"
-                                + " has that format. Then run this test with -Dringsim.golden=write",
-                        newest, fileOf(newest))
+                        "types that are new or have grown since format %d. Raise RingFormat.supported(), and run this test"
+                                + " with -Dringsim.golden=write",
+                        newest)
                 .isEmpty();
     }
 
