@@ -30,7 +30,6 @@ data:
       data-directory = "/var/lib/ringsim/data"
       # One rack per host, so that no pod holds two replicas of the same data.
       rack = ${POD_NAME}
-      commitlog-sync = group
       # The default. Delivers the writes that hints have missed, and releases tombstones for compaction.
       repair-interval = 1d
       keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }

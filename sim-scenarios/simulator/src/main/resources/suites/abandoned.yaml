@@ -14,7 +14,6 @@ keyspaces:
       orders: { rows: 60, row: 100B }
 model:
   ring_delay: 10s
-  commitlog_sync: batch
   stream_throughput_outbound: 256B/s
   streaming_socket_timeout: 15s
 workload:

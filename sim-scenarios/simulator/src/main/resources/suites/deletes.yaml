@@ -12,7 +12,6 @@ keyspaces:
     tables:
       orders: { rows: 20, row: 20B }
 model:
-  commitlog_sync: batch
   storage: { memtable: 1KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 30s }
 workload:
   clients: 4

@@ -12,7 +12,6 @@ keyspaces:
     tables:
       orders: { rows: 20, row: 20B }
 model:
-  commitlog_sync: batch
   max_hint_window: 0s
   storage: { memtable: 2KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 3s }
 workload:

@@ -14,7 +14,6 @@ keyspaces:
       orders: { rows: 60, row: 100B }
 model:
   ring_delay: 5s
-  commitlog_sync: batch
 workload:
   clients: 3
   rate: 6/s

@@ -8,7 +8,7 @@ ring:
   founding: true
   nodes_per_host: 2
   changing_addresses: true
-  # This line and commitlog_sync are the settings of examples/deployment/host.conf.
+  # The settings of examples/deployment/host.conf.
   host_config: "ringsim.host { cluster-name = Shop, repair-interval = 1d }"
   datacenters: { dc1: { nodes: 8, num_tokens: 4 } }
 keyspaces:
@@ -19,7 +19,6 @@ keyspaces:
     tables:
       invoices: { rows: 10, row: 50B }
 model:
-  commitlog_sync: group(10ms)
   stream_throughput_outbound: 2KiB/s # slow, so that faults hit running streams
 workload:
   transport: cql

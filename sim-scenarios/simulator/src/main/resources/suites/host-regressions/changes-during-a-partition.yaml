@@ -7,7 +7,7 @@ ring:
   founding: true
   datacenters: { dc1: { nodes: 5, racks: [r1, r2, r3, r4, r5], num_tokens: 4 } }
 keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
-model: { token_allocator: random, ring_delay: 2s, commitlog_sync: batch }
+model: { token_allocator: random, ring_delay: 2s }
 timeline:
   - { at: 15s, do: create, table: t, node: n1, retry: 2s }
   - { at: 20s, fault: partition, between: [n4, all], for: 2m30s }

@@ -9,7 +9,7 @@ ring:
   nodes_per_host: 2
   datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3], num_tokens: 4 } }
 keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
-model: { token_allocator: random, ring_delay: 10s, commitlog_sync: batch }
+model: { token_allocator: random, ring_delay: 10s }
 timeline:
   - { at: 30s, do: create, table: t, node: n1 }
   - { at: 35s, do: alter, table: t, node: n1 }

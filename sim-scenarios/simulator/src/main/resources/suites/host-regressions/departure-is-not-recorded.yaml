@@ -9,7 +9,7 @@ ring:
   nodes_per_host: 2
   datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3, r4], num_tokens: 4 } }
 keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
-model: { token_allocator: random, commitlog_sync: batch, stream_throughput_outbound: 500B/s }
+model: { token_allocator: random, stream_throughput_outbound: 500B/s }
 timeline:
   - { at: 25s, do: bootstrap, count: 2, rack: r4 }
   - { at: 40s, do: create, table: t, node: n1 }

@@ -15,7 +15,7 @@ ring:
       nodes: { host1-1, host1-2, host2-1, host2-2, host3-1, host3-2, host4-1, host4-2 }
 keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
 # The streams are slow, so that host1 stops while its nodes are leaving.
-model: { token_allocator: random, commitlog_sync: batch, stream_throughput_outbound: 200B/s }
+model: { token_allocator: random, stream_throughput_outbound: 200B/s }
 timeline:
   - { at: 40s, do: create, table: t, node: host1-1 }
   - { at: 42s, do: write, table: t, node: host1-1, rows: 100 }

@@ -7,7 +7,7 @@ ring:
   founding: true
   datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3, r4], num_tokens: 4 } }
 keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
-model: { token_allocator: random, ring_delay: 2s, commitlog_sync: batch }
+model: { token_allocator: random, ring_delay: 2s }
 timeline:
   - { at: 15s, do: bootstrap, node: n4, rack: r4 }
   - { at: 35s, do: stop, node: n4 }

@@ -8,7 +8,7 @@ ring:
   founding: true
   datacenters: { dc1: { nodes: 4, racks: [r1, r2, r3, r4], num_tokens: 8 } }
 keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
-model: { token_allocator: random, ring_delay: 2s, commitlog_sync: batch }
+model: { token_allocator: random, ring_delay: 2s }
 timeline:
   - { at: 40s, do: create, table: t, node: n1 }
   - { at: 45s, fault: kill, node: n1 }

@@ -12,7 +12,6 @@ keyspaces:
     replication: { class: NetworkTopologyStrategy, dc1: 3 }
     tables:
       orders: { rows: 10, row: 10B }
-model: { commitlog_sync: batch }
 workload: { transport: cql, clients: 2, rate: 4/s, for: 1m30s, routing: random, application_retries: 1, equal_timestamps: 1%, clock_skew: 2s }
 timeline:
   - { at: 15s, do: create, table: t, node: n1, name: formed }

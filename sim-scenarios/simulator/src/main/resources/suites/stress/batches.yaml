@@ -11,8 +11,6 @@ keyspaces:
     replication: { class: SimpleStrategy, replication_factor: 1 }
     tables:
       orders: { rows: 30, row: 50B }
-model:
-  commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
 workload:
   clients: 6
   rate: 6/s

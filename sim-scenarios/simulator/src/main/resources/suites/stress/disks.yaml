@@ -12,8 +12,6 @@ keyspaces:
     replication: { class: SimpleStrategy, replication_factor: 2 }
     tables:
       orders: { rows: 30, row: 50B }
-model:
-  commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
 workload:
   clients: 4
   rate: 10/s

@@ -133,6 +133,12 @@ public enum Improvement {
      */
     PURGES_AFTER_REPAIR,
     /**
+     * {@code commitlog_sync} is {@code batch} by default, so a power loss destroys no acknowledged write.
+     *
+     * <p>It is {@code periodic}, every 10 s.
+     */
+    SYNCS_BEFORE_ACKNOWLEDGING,
+    /**
      * Paxos state is fsynced in every sync mode, and moves with its range.
      *
      * <p>Paxos v1 does neither.

@@ -10,7 +10,7 @@ scenario: |
     shop:
       replication: { class: SimpleStrategy, replication_factor: $replicas }
       tables: { orders: $data, items: $data } # so that a session has several files
-  model: { commitlog_sync: batch, ring_delay: 5s, replace_delay: 5s, stream_throughput_outbound: $throttle }
+  model: { ring_delay: 5s, replace_delay: 5s, stream_throughput_outbound: $throttle }
   $workload
   timeline:
   $preparation  - { at: 30s, name: change, do: $operation, $arguments$retry }

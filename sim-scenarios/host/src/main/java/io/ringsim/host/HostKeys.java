@@ -414,7 +414,7 @@ public final class HostKeys {
             settings = settings.with(new ClientPorts(bindAddress(), cqlPort, admission));
         }
         settings = settings.with(joining(settings.nodes().keySet()))
-                .with(new TuningKeys(this, application).read())
+                .with(new TuningKeys(this).read())
                 .with(warnings())
                 .withRole(text("role"));
         for (var tokens : tokens(ring.partitioner()).entrySet()) {

@@ -1,6 +1,5 @@
 package io.ringsim.host;
 
-import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Setting;
@@ -10,18 +9,13 @@ import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.commitlog.ReplayPolicy;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
-import java.util.Optional;
 
 /** Reads the keys of {@code ringsim.host} that tune the subsystems of a node, on top of the defaults of a profile. */
 final class TuningKeys {
     private final HostKeys keys;
 
-    /** Present for an embedded host. */
-    private final Optional<ActorSystem<?>> application;
-
-    TuningKeys(HostKeys keys, Optional<ActorSystem<?>> application) {
+    TuningKeys(HostKeys keys) {
         this.keys = keys;
-        this.application = application;
     }
 
     /** Returns the settings that apply if no key is configured. The profile affects only the streaming protocol. */
@@ -69,7 +63,7 @@ final class TuningKeys {
     private EngineSettings engine() {
         var engine = EngineSettings.defaults();
         return engine.withSync(
-                        keys.read("commitlog-sync", engine.sync(), this::parseSyncMode, "use periodic, batch or group"))
+                        keys.read("commitlog-sync", engine.sync(), this::parseSyncMode, "use batch, group or periodic"))
                 .withCommitLog(
                         keys.read("commitlog-damage", engine.commitLog(), this::parseCommitLog, "use stop or skip"))
                 .withMemory(keys.read(
@@ -90,12 +84,7 @@ final class TuningKeys {
     }
 
     private SyncMode parseSyncMode(Config config) {
-        // Akka Persistence expects an acknowledged event to be durable, so its plugins change the default.
-        boolean isDefault = "reference.conf"
-                .equals(config.getValue("commitlog-sync").origin().resource());
-        var mode = isDefault && application.filter(PersistenceStart::isSelected).isPresent()
-                ? "batch"
-                : config.getString("commitlog-sync");
+        var mode = config.getString("commitlog-sync");
         return switch (mode) {
             case "periodic" -> new SyncMode.Periodic(config.getDuration("commitlog-sync-period"));
             case "batch" -> SyncMode.batch();

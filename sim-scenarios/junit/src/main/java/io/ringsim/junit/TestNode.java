@@ -38,8 +38,8 @@ public final class TestNode {
     }
 
     /**
-     * Stops the node as a power loss does. It loses the writes since its last commit log fsync, which runs every 10
-     * seconds as in Cassandra; other replicas keep theirs. Does nothing if the node is not running.
+     * Stops the node as a power loss does. Its requests in flight fail, and it keeps the writes that it has
+     * acknowledged. Does nothing if the node is not running.
      */
     public void crash() {
         ring.startedRing().nodes.crash(number);

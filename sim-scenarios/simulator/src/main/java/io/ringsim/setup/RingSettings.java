@@ -69,6 +69,7 @@ public record RingSettings(
 
     private static Tuning tuningOf(Profile profile) {
         var engine = profile.withImprovements(EngineSettings.simulated())
+                .withSync(profile.commitLogSync())
                 .withStreamEntireSSTables(profile.streamsEntireSSTables());
         var tuning = new Tuning(engine, profile.streaming(), profile.operations(), profile.requests());
         return SettingTable.COMPACTION_THROUGHPUT.with(tuning, profile.compactionThroughput());

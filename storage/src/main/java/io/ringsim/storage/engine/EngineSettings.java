@@ -72,8 +72,8 @@ public record EngineSettings(
     }
 
     /**
-     * {@return the settings for a node with its own disk} The commit log is fsynced every 10 s, memtables may use 512
-     * MiB, the cleanup threshold is 1/3, and entire SSTables are streamed.
+     * {@return the settings for a node with its own disk} A write is fsynced before it is acknowledged, memtables
+     * may use 512 MiB, the cleanup threshold is 1/3, and entire SSTables are streamed.
      */
     public static EngineSettings defaults() {
         return defaultsWith(CommitLogSettings.defaults(), 512L << 20);
@@ -89,7 +89,7 @@ public record EngineSettings(
 
     private static EngineSettings defaultsWith(CommitLogSettings commitLog, long memory) {
         return new EngineSettings(
-                SyncMode.periodic(),
+                SyncMode.batch(),
                 commitLog,
                 MemtableLimits.defaults(),
                 memory,

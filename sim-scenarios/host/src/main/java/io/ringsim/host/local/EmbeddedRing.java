@@ -454,10 +454,7 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    /**
-     * Stops a node as a power loss does. A node in memory loses the writes since its last commit log sync, which runs every 10
-     * seconds. A node in a directory keeps them. Does nothing if the node is not running.
-     */
+    /** Stops a node without a flush, as a power loss does. Does nothing if the node is not running. */
     public synchronized void crash(int number) {
         var node = node(number);
         if (running.containsKey(node)) {

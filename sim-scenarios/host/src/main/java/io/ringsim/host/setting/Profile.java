@@ -12,6 +12,7 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TopologyRules;
 import io.ringsim.storage.engine.EngineSettings;
+import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
@@ -103,6 +104,11 @@ public enum Profile {
                 .withKeepsTombstonesForStreams(has(Improvement.KEEPS_TOMBSTONES_FOR_STREAMS))
                 .withPurgesAfterRepair(has(Improvement.PURGES_AFTER_REPAIR))
                 .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
+    }
+
+    /** {@return the default {@code commitlog_sync} of a scenario} A host uses {@code batch} in every profile. */
+    public SyncMode commitLogSync() {
+        return has(Improvement.SYNCS_BEFORE_ACKNOWLEDGING) ? SyncMode.batch() : SyncMode.periodic();
     }
 
     /** {@return the default {@code compaction_throughput} in bytes per second} It is unlimited (0) in 0.6, and 16 MiB/s before 4.0. */

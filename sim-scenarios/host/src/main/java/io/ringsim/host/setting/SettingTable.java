@@ -241,8 +241,8 @@ public final class SettingTable {
     public static final Setting<SyncMode> COMMITLOG_SYNC = define(
             "commitlog_sync",
             SYNC_MODE,
-            "When the commit log is fsynced. With `periodic(10s)`, a crash loses the writes since the last fsync. `batch` and `group(15ms)` fsync before they acknowledge.",
-            List.of("batch", "batch", "batch", "group(15ms)", "periodic(1s)"),
+            "When the commit log is fsynced. `batch` and `group(15ms)` fsync before they acknowledge. With `periodic(10s)`, a power loss destroys the writes since the last fsync.",
+            List.of("batch", "batch", "group(15ms)", "periodic(10s)", "periodic(1s)"),
             tuning -> tuning.engine().sync(),
             (tuning, mode) -> tuning.with(tuning.engine().withSync(mode)));
 
