@@ -57,6 +57,11 @@ public interface Disk {
         return false;
     }
 
+    /** Returns whether an fsync takes no time, real or virtual, so that writers gain nothing from sharing one. */
+    default boolean syncsInstantly() {
+        return false;
+    }
+
     /** Returns the free space, in bytes. */
     long freeBytes() throws IOException;
 

@@ -44,6 +44,11 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
+    public boolean syncsInstantly() {
+        return true;
+    }
+
+    @Override
     public DiskFile create(String path) throws IOException {
         return callLocked(() -> new SynchronizedFile(disk.create(path)));
     }

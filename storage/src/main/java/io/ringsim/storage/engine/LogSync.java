@@ -8,6 +8,7 @@ import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.table.DiskWorkMetrics;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.TableContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,6 +31,9 @@ final class LogSync {
     private final SyncMode mode;
     private final DiskWorkMetrics work;
 
+    /** Whether each writer fsyncs the log itself, which on a disk in memory is faster than a task of the log's queue. */
+    private final boolean syncsInline;
+
     /** Runs an action now, or later if a simulation considers the store idle. See {@link StorageEngine#setIdleGate}. */
     private final Consumer<Runnable> idleGate;
 
@@ -51,12 +55,13 @@ final class LogSync {
     /** The clock time, in nanoseconds, at which the postponed fsync is due. */
     private long postponedDueNanos;
 
-    LogSync(CommitLog log, Io io, Clock clock, SyncMode mode, DiskWorkMetrics work, Consumer<Runnable> idleGate) {
+    LogSync(CommitLog log, TableContext context, SyncMode mode, Consumer<Runnable> idleGate) {
         this.log = log;
-        this.io = io;
-        this.clock = clock;
+        this.io = context.io();
+        this.clock = context.clock();
         this.mode = mode;
-        this.work = work;
+        this.work = context.work();
+        this.syncsInline = mode instanceof SyncMode.Batch && context.disk().syncsInstantly();
         this.idleGate = idleGate;
         this.lastSyncStartNanos = clock.nanos();
         if (mode instanceof SyncMode.Periodic periodic) {
@@ -66,10 +71,12 @@ final class LogSync {
 
     /**
      * Records a logged write for {@link #syncWritesTo}, and must therefore be called before the write becomes visible
-     * to reads. In periodic mode, only resumes the fsyncs if they were postponed.
+     * to reads. In periodic mode, only resumes the fsyncs if they were postponed. On a disk in memory, fsyncs the write.
      */
-    void recordWrite(Key key, CommitLogPosition position) {
-        if (!(mode instanceof SyncMode.Periodic periodic)) {
+    void recordWrite(Key key, CommitLogPosition position) throws IOException {
+        if (syncsInline) {
+            log.sync(position);
+        } else if (!(mode instanceof SyncMode.Periodic periodic)) {
             unsynced.merge(key, position, (first, second) -> first.isAfter(second) ? first : second);
         } else if (isPostponed) {
             resume(periodic.period());
@@ -90,7 +97,10 @@ final class LogSync {
 
     /** Acknowledges the write at the position, either immediately or after the fsync that covers it. */
     void acknowledge(CommitLogPosition position, PendingWrite outcome) {
-        if (mode instanceof SyncMode.Periodic periodic && !isSyncOverdue(periodic)) {
+        if (syncsInline) {
+            confirm(position, log.durablePosition(), outcome);
+            return;
+        } else if (mode instanceof SyncMode.Periodic periodic && !isSyncOverdue(periodic)) {
             try {
                 log.writeThrough(position);
             } catch (IOException failure) {

@@ -76,8 +76,7 @@ public final class StorageEngine implements Closeable {
         this.diskLock = diskLock;
         this.log = recoveredLog.log();
         this.sampler = new DiskSpaceSampler(context.disk(), log, context.work());
-        this.sync = new LogSync(
-                log, context.io(), context.clock(), settings.sync(), context.work(), this::schedulePeriodic);
+        this.sync = new LogSync(log, context, settings.sync(), this::schedulePeriodic);
 
         var flushTriggers = new FlushTriggers(settings, context.memory(), tables);
         this.writePath = new WritePath(context, settings, tables, log, sync, sampler, flushTriggers);
