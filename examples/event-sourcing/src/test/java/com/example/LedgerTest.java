@@ -18,17 +18,25 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The bank and its projection in real time, with projection.conf, in a cluster of one member. */
 class LedgerTest {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private static Config config() throws IOException {
+    @TempDir
+    private Path folder;
+
+    private Config config() throws IOException {
+        var users = Files.writeString(folder.resolve("users"), "bank=tea");
+        var login = ConfigFactory.parseMap(Map.of("RING_USERS", users.toString(), "RING_PASSWORD", "tea"));
         var overrides = ConfigFactory.parseString("""
                 ringsim.host { in-memory = on, initial-hosts = 1, bind-address = "127.0.0.1", cql-port = %d }
                 ringsim.persistence.replication-factor = 1
@@ -39,7 +47,7 @@ class LedgerTest {
                 akka.management.health-checks.check-timeout = 60s
                 akka.persistence.cassandra { query.refresh-interval = 200ms, events-by-tag.eventual-consistency-delay = 1s }
                 """.formatted(freePort()));
-        return ConfigFactory.load(overrides.withFallback(ConfigFactory.parseResources("projection.conf")));
+        return ConfigFactory.load(overrides.withFallback(login).withFallback(ConfigFactory.parseResources("projection.conf")));
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class HostProcess implements AutoCloseable {
      */
     public static void check(HostConfig config) throws IOException {
         AdminToken.read(config.admin().tokenFile());
-        config.directories().check(config.settings().directorySettings());
+        config.checkDirectories();
     }
 
     /**
@@ -98,7 +98,7 @@ public final class HostProcess implements AutoCloseable {
     public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
         // The directories are checked before the lock, so that a misplaced or empty first directory is not claimed.
-        config.directories().check(config.settings().directorySettings());
+        config.checkDirectories();
         var directory = HostDirectory.acquire(config.settings().directorySettings());
         var gcInspector = GcInspector.create(config.gcLogThreshold(), config.gcWarnThreshold());
         try {

@@ -36,6 +36,7 @@ import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions.Compression;
+import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.config.OpenPorts;
@@ -202,6 +203,9 @@ public final class StorageConfHost {
                 .with(tuning.operations()
                         .withConsistentRangeMovement(false)
                         .asCassandra06(OperationSettings.LegacyDelays.DEFAULTS));
+        new HostKeys(file, base.akka().getConfig(HostKeys.ROOT), problems)
+                .checkCqlLogin(settings, "set Authenticator to SimpleAuthenticator", HostConfig.PROPERTY_PREFIX);
+        problems.throwIfAny();
         OpenPorts.warning(file, settings).ifPresent(problems::add);
         return new HostConfig(base.name(), settings, base.admin(), base.akka(), problems.warnings());
     }

@@ -166,7 +166,7 @@ class DataFormatTest {
                 folder.resolve("h.conf"), """
             ringsim.host {
               name = h, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = "%2$s", admin.port = 0
-              cql-port = %3$d, cql-users = "%4$s", nodes = 1, num-tokens = 2, commitlog-sync = batch
+              cql-port = %3$d, cql-users = "%4$s", nodes = 1, num-tokens = 2
               keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
             }
             """.formatted(TestPorts.reserve(), folder.resolve(data), cqlPort, users));

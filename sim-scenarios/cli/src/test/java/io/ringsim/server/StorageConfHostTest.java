@@ -208,6 +208,20 @@ class StorageConfHostTest {
                 .isPresent();
     }
 
+    @Test
+    void aClientAddressBeyondLoopbackNeedsAnAuthenticatorOrAnOptOut() throws IOException {
+        var text = FILE.replaceFirst("<ThriftAddress>.*</ThriftAddress>", "")
+                .replace("</Storage>", "<ThriftAddress>0.0.0.0</ThriftAddress></Storage>");
+        var file = Files.writeString(folder.resolve("open.xml"), text);
+        var property = ConfigFactory.parseMap(Map.of("ringsim.host.cql-login-required", "off"));
+
+        assertThatThrownBy(() -> StorageConfHost.of(file))
+                .hasMessageContainingAll(
+                        "0.0.0.0", "SimpleAuthenticator", "RINGSIM_JAVA_OPTS=-Dringsim.host.cql-login-required=off");
+        var waived = new StorageConfHost(file, () -> property.withFallback(ConfigFactory.load())).config();
+        assertThat(waived.settings().clients().orElseThrow().bindAddress()).isEqualTo("0.0.0.0");
+    }
+
     /** Replaces each value of the file in turn. Any exception other than BadInputException would be exit code 70. */
     @Tag("full")
     @ParameterizedTest

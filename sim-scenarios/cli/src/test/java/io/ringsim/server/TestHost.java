@@ -74,7 +74,6 @@ final class TestHost {
               nodes = %d
               keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
               admin { address = "%s", port = %d, token-file = "%s" }
-              commitlog-sync = batch
               ring-delay = 2s
               internode-tls.secret-file = ${ringsim.host.admin.token-file}
             }

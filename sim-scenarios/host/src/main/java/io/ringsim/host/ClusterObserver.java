@@ -5,6 +5,7 @@ import io.ringsim.host.follow.Following;
 import io.ringsim.host.follow.Reconciler;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Node;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Collects the inputs of the {@link Reconciler} from Akka Cluster and from the successive states of a local node. Not thread-safe. */
 final class ClusterObserver {
@@ -19,13 +21,20 @@ final class ClusterObserver {
     private final HostSettings settings;
     private final Following following;
     private final Hosts hosts;
+    private final Function<NodeId, Location> locations;
     private final SortedMap<NodeId, Duration> downSince = new TreeMap<>();
 
-    ClusterObserver(ActorSystem<?> system, HostSettings settings, Following following, Hosts hosts) {
+    ClusterObserver(
+            ActorSystem<?> system,
+            HostSettings settings,
+            Following following,
+            Hosts hosts,
+            Function<NodeId, Location> locations) {
         this.system = system;
         this.settings = settings;
         this.following = following;
         this.hosts = hosts;
+        this.locations = locations;
     }
 
     /** Updates the time since which each node has been down, and returns a reconciler for the given state. */
@@ -57,6 +66,7 @@ final class ClusterObserver {
             }
         }
         var writeTimeout = settings.tuning().requests().writeRequestTimeout();
-        return new Reconciler(following, settings.location(), writeTimeout, state, down, !membersWithoutNode.isEmpty());
+        return new Reconciler(
+                following, locations.apply(state.node()), writeTimeout, state, down, !membersWithoutNode.isEmpty());
     }
 }

@@ -17,10 +17,12 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.Inventory;
+import io.ringsim.storage.disk.RealDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the nodes of a founding host members of a new ring, and gives the host access to each node's {@link NodeRecord}
@@ -52,8 +54,13 @@ final class FoundingNodes {
         this.isWholeRing = isWholeRing;
     }
 
-    /** Returns the description of this host that cluster formation sends to other hosts. Reads the nodes' disks. */
-    FormationSettings formationSettings(boolean isGuest) throws IOException {
+    /**
+     * Returns the description of this host that cluster formation sends to other hosts. Reads the nodes' disks.
+     *
+     * @param isExposed whether the host listens beyond loopback. If it also has fewer nodes than a keyspace has replicas, it is
+     *     one of several hosts, and must not mistake an unmounted volume for the lack of a ring
+     */
+    FormationSettings formationSettings(boolean isGuest, boolean isExposed) throws IOException {
         var ring = settings.ring();
         var joining = settings.joining();
         var tables = ring.schema().stream().map(table -> table.id().toString()).sorted();
@@ -62,6 +69,9 @@ final class FoundingNodes {
         for (var node : startup.nodes()) {
             hasMembers |= isMember(node);
         }
+        boolean hasAllReplicas = ring.keyspaces().stream()
+                .allMatch(keyspace -> keyspace.replication().replicationFactor()
+                        <= settings.nodes().size());
         return new FormationSettings(
                 settings.name(),
                 ring.partitioner(),
@@ -71,6 +81,7 @@ final class FoundingNodes {
                 joining.replaced().isEmpty() ? localFounders() : List.of(),
                 joining.seed() || isGuest,
                 joining.initialHosts(),
+                /* mayFoundAlone= */ !isExposed || hasAllReplicas,
                 isGuest,
                 settings.role());
     }
@@ -128,6 +139,11 @@ final class FoundingNodes {
                         .withPeers(members);
                 recordFileOf(member.node()).write(record);
             }
+        }
+        if (disk instanceof RealDisk) {
+            var directory = settings.directory().toAbsolutePath().normalize();
+            LoggerFactory.getLogger(RingHost.class)
+                    .info("{} founds a new, empty ring in {}", settings.name(), directory);
         }
         return saved.markPrepared(disk);
     }

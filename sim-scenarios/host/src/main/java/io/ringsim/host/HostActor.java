@@ -145,7 +145,10 @@ final class HostActor extends AbstractBehavior<Command> {
     private final Optional<ActorRef<ClusterFollower.Command>> follower;
     private final ActorRef<ReadinessLogger.Command> readiness;
 
-    /** The nodes that were removed from a ring that follows its cluster. Each stops, and then starts as a new node. */
+    /**
+     * The nodes that stop, and then start as new nodes: those that were removed from a ring that follows its cluster, and
+     * those that take another rack before they join.
+     */
     private final Set<NodeId> restartingAsNew = new TreeSet<>();
 
     /** The nodes whose repairs are scheduled. */
@@ -304,7 +307,7 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private ClusterObserver createObserver(Following rules) {
-        return new ClusterObserver(getContext().getSystem(), settings, rules, layer.hosts());
+        return new ClusterObserver(getContext().getSystem(), settings, rules, layer.hosts(), startup::locationOf);
     }
 
     /**
@@ -335,7 +338,9 @@ final class HostActor extends AbstractBehavior<Command> {
             formation = Optional.of(ClusterFormation.start(
                     getContext().getSystem(),
                     disks.ofHost(),
-                    foundingNodes.formationSettings(supervisor.isPresent()),
+                    foundingNodes.formationSettings(
+                            supervisor.isPresent(),
+                            Exposure.isExposed(getContext().getSystem(), settings)),
                     layer.hosts(),
                     getContext().messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new),
                     watcher -> self.tell(new Watch(watcher))));
@@ -423,8 +428,8 @@ final class HostActor extends AbstractBehavior<Command> {
         var actor = nodes.actor(node);
         if (actor.isPresent()) {
             follower.ifPresent(followerActor -> followerActor.tell(new ClusterFollower.Observed(actor.get(), state)));
-            boolean mustRestartAsNew = following.isPresent() && state.record().stage() == NodeRecord.Stage.REMOVED;
-            if (mustRestartAsNew && restartingAsNew.add(node)) {
+            boolean isRemoved = following.isPresent() && state.record().stage() == NodeRecord.Stage.REMOVED;
+            if ((startup.racks().update(state) || isRemoved) && restartingAsNew.add(node)) {
                 launcher.flushAndStop(node);
             }
             if (state.mode() == Mode.NORMAL) {
@@ -439,14 +444,14 @@ final class HostActor extends AbstractBehavior<Command> {
                     .filter(Replace.class::isInstance)
                     .isPresent();
             nodes.recordLoaded(node, state.record(), isAddedReplacement);
-            maybeStartJoin();
         }
+        maybeStartJoin();
         publishNodeChanges();
         return this;
     }
 
     private void maybeStartJoin() {
-        if (phase == Phase.RUNNING) {
+        if (phase == Phase.RUNNING && restartingAsNew.isEmpty()) {
             joins.maybeStart();
         }
     }
@@ -611,7 +616,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onOperate(Operate command) {
         if (command.request() instanceof JoinRequest request) {
-            return runJoin(startup.withTokens(request), command.replyTo());
+            return runJoin(startup.withTokens(startup.withLocation(request, nodes.ringView())), command.replyTo());
         }
         operations.run(command, Trigger.CALLER);
         return this;

@@ -32,8 +32,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.streaming.channel.DataChannelSettings;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,6 +113,9 @@ public final class HostKeys {
         if (settings.channels().isPresent()) { // otherwise all traffic uses the Artery that the application owns
             keys.checkInternodeTls(/* prefix= */ "");
         }
+        if (!Exposure.isSimulated(system)) {
+            keys.checkCqlUsers(settings);
+        }
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(problems.errors().stream()
                     .map(Problem::headline)
@@ -153,16 +154,13 @@ public final class HostKeys {
         }
     }
 
-    /**
-     * Reports the keys of a section that are not among the known names. For a standalone process these are warnings,
-     * which {@code --check} shows. An application has no such option, so they are errors there.
-     */
+    /** Reports the keys of a section that are not among the known names. A misspelt key could otherwise turn TLS off. */
     public void checkNames(String path, ConfigObject section, Collection<String> knownNames) {
         for (var name : new TreeSet<>(section.keySet())) {
             if (!knownNames.contains(name)) {
                 report(
                         section.getOrDefault(name, section).origin(),
-                        application.isEmpty() ? Severity.WARNING : Severity.ERROR,
+                        Severity.ERROR,
                         "unknown key " + path + "." + name,
                         Suggestion.remedy(name.replace("required-", "initial-"), knownNames));
             }
@@ -402,10 +400,12 @@ public final class HostKeys {
                 config -> RepairSchedule.of(config, /* isDailyByDefault= */ true),
                 "use off, or a duration of 1s or more, such as 1d");
         var host = hostName();
-        var location = new Location(text("datacenter"), text("rack"));
+        var rack = text("rack");
+        var location = new Location(text("datacenter"), rack.isEmpty() ? Racks.DEFAULT : rack);
         var ring = new RingKeys(this).read();
         int nodeCount = positiveInt("nodes");
         var settings = HostSettings.of(ring, host, location, nodeCount, Path.of(text("data-directory")));
+        settings = rack.isEmpty() ? settings.choosingRack() : settings;
         checkReplacedNodes(settings, host);
 
         int cqlPort = port("cql-port");
@@ -474,7 +474,7 @@ public final class HostKeys {
     public void checkInternodeTls(String prefix) {
         var required = TlsKeys.INTERNODE + ".required";
         boolean isRequired = read(required, false, config -> config.getBoolean(required), "use on or off");
-        if (!isRequired || isLoopback(bindAddress())) {
+        if (!isRequired || Exposure.isLoopback(bindAddress())) {
             return;
         }
         var waiver = "; on a network that only hosts can reach, " + prefix + required + "=off waives this";
@@ -497,11 +497,30 @@ public final class HostKeys {
         return system.settings().config().getString(TRANSPORT).equals("tls-tcp");
     }
 
-    private static boolean isLoopback(String address) {
-        try {
-            return Stream.of(InetAddress.getAllByName(address)).allMatch(InetAddress::isLoopbackAddress);
-        } catch (UnknownHostException unknown) {
-            return false; // the name may resolve to any address by the time that it is bound
+    /**
+     * Checks that the CQL port requires a login, or listens on a loopback address, unless the configuration waives that.
+     *
+     * @param remedy how to require a login
+     * @param prefix the text before a key in the remedy, which shows how to set it
+     */
+    public void checkCqlLogin(HostSettings settings, String remedy, String prefix) {
+        var required = "cql-login-required";
+        boolean isRequired = read(required, false, config -> config.getBoolean(required), "use on or off");
+        var open = settings.clients().filter(ports -> ports.admission().allowsAnonymous());
+        if (isRequired && open.isPresent() && Exposure.hasExposedCqlPort(settings)) {
+            reportInvalid(
+                    "cql-port",
+                    "listens on " + open.get().bindAddress()
+                            + ", which is not a loopback address, and without a login, anyone on the network can read and delete the ring's data",
+                    remedy + "; on a network that only trusted clients can reach, " + prefix + required
+                            + "=off waives this");
+        }
+    }
+
+    /** Checks the login of a host that is configured by {@code cql-users}. An invalid file has its own error. */
+    public void checkCqlUsers(HostSettings settings) {
+        if (file("cql-users").isEmpty()) {
+            checkCqlLogin(settings, "set cql-users to a file with a user=password line", /* prefix= */ "");
         }
     }
 

@@ -42,7 +42,9 @@ import org.immutables.value.Value;
  * }</pre>
  *
  * @param ring the settings that must be the same on all hosts of the ring
- * @param location the datacenter and rack of the nodes that {@code locations} does not list
+ * @param location the datacenter and rack of the nodes that {@code locations} does not list. If no rack is configured, it
+ *     has the rack {@code r1}, and stands for the rack that the host chooses, also in a request to add a node
+ * @param choosesRack whether no rack is configured
  * @param locations the datacenters and racks of individual nodes; empty by default
  * @param directory the data directory, with a subdirectory for each node
  * @param nodes the nodes of this host in name order, each with its initial tokens; an empty list lets the node choose
@@ -60,6 +62,7 @@ import org.immutables.value.Value;
 public record HostSettings(
         @API(status = API.Status.INTERNAL) RingSettings ring,
         Location location,
+        @API(status = API.Status.INTERNAL) boolean choosesRack,
         SortedMap<NodeId, Location> locations,
         Path directory,
         SortedMap<NodeId, List<Token>> nodes,
@@ -214,6 +217,7 @@ public record HostSettings(
         return new HostSettings(
                 ring,
                 location,
+                /* choosesRack= */ false,
                 Collections.emptySortedMap(),
                 directory,
                 nodesWithoutTokens(host, nodes),
@@ -257,7 +261,7 @@ public record HostSettings(
     public DirectorySettings directorySettings() {
         var nodeLocations = new TreeMap<NodeId, Location>(nodes.comparator());
         nodes.keySet().forEach(node -> nodeLocations.put(node, locations.getOrDefault(node, location)));
-        return new DirectorySettings(name(), ring.cluster(), ring.partitioner(), directory, nodeLocations);
+        return new DirectorySettings(name(), ring.cluster(), ring.partitioner(), directory, nodeLocations, choosesRack);
     }
 
     /**
@@ -282,7 +286,8 @@ public record HostSettings(
     /**
      * {@return a copy with another data directory}
      *
-     * @param changed the directory, which is created if it does not exist
+     * @param changed the directory, which is created if it does not exist. A new host that listens beyond loopback does not
+     *     start with a relative path
      */
     public HostSettings withDirectory(Path changed) {
         return copy().directory(changed).build();
@@ -294,7 +299,11 @@ public record HostSettings(
      * @param changed the location, which must not change once the nodes are members
      */
     public HostSettings withLocation(Location changed) {
-        return copy().location(changed).build();
+        return copy().location(changed).choosesRack(false).build();
+    }
+
+    HostSettings choosingRack() {
+        return copy().choosesRack(true).build();
     }
 
     /**

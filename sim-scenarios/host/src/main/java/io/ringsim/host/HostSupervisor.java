@@ -22,6 +22,7 @@ import io.ringsim.host.HostActor.Run;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CommandWithOutcome;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.host.disk.DataDirectories;
 import io.ringsim.host.disk.DirectoryIdentities;
 import io.ringsim.host.disk.HostDirectory;
 import io.ringsim.host.disk.HostDisks;
@@ -326,6 +327,9 @@ final class HostSupervisor {
         var settings = configured;
         var simulated = SimulatedHostDisks.at(system, settings.directory());
         boolean isInMemory = system.settings().config().getBoolean(HostKeys.ROOT + "." + HostKeys.IN_MEMORY);
+        if (!isInMemory && Exposure.isExposed(system, settings)) {
+            new DataDirectories(List.of(settings.directory()), /* commitLog= */ Optional.empty()).checkAbsolute();
+        }
         var unsimulated = isInMemory ? Ring.get(system).memoryDisks() : HostDisks.inDirectory(settings.directory());
         HostDisks disks = simulated.isPresent() ? simulated.get() : unsimulated;
         // The default name follows the address, which may change at a restart. The names of the nodes must not.
@@ -336,7 +340,6 @@ final class HostSupervisor {
         if (hasDefaultName && hadOtherName) {
             settings = settings.withNodes(storedName.get(0), settings.nodes().size());
         }
-        settings = MemberPlacement.withOwnRack(system, settings);
         if (simulated.isPresent()) {
             settings = settings.withoutChannels(); // data channels use real sockets, which are not simulated
         }

@@ -257,6 +257,10 @@ final class HostedNodes {
         return hostedNodes.keySet().stream().noneMatch(this::isLoading);
     }
 
+    boolean anyState(Predicate<Node.State> condition) {
+        return states.values().stream().anyMatch(condition);
+    }
+
     /** Removes and returns, in name order, the running nodes that are waiting to be joined by the host. */
     List<HostJoin.Candidate> takeNewNodes(Function<NodeId, Request> joinRequestOf) {
         var candidates = new ArrayList<HostJoin.Candidate>();

@@ -8,7 +8,6 @@ import akka.cluster.typed.Cluster;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.operation.RingKnowledge;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
 import java.util.Collections;
@@ -25,15 +24,6 @@ final class MemberPlacement {
     private static final int REPLICAS_MIN = 3;
 
     private MemberPlacement() {}
-
-    /** Gives a member with several nodes its own rack, unless it has a configured one. NetworkTopologyStrategy then spreads the replicas. */
-    static HostSettings withOwnRack(ActorSystem<?> system, HostSettings settings) {
-        var location = settings.location();
-        boolean needsOwnRack = HostLinks.hasArtery(system)
-                && settings.nodes().size() > 1
-                && location.rack().equals(HostKeys.DEFAULTS.getString("rack"));
-        return needsOwnRack ? settings.withLocation(new Location(location.datacenter(), settings.name())) : settings;
-    }
 
     /**
      * Returns why a host must not start: it would hold two replicas of a range, although there are enough members.

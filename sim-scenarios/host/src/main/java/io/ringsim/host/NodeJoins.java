@@ -57,10 +57,10 @@ final class NodeJoins {
 
     /**
      * Starts a {@link HostJoin} for the new nodes, provided that none is running and all nodes have loaded their
-     * records from disk.
+     * records from disk and know their racks.
      */
     void maybeStart() {
-        if (joinActor != null || !nodes.allRecordsLoaded()) {
+        if (joinActor != null || !nodes.allRecordsLoaded() || nodes.anyState(startup.racks()::isUndecided)) {
             return;
         }
         var candidates = nodes.takeNewNodes(startup::joinRequestOf);
@@ -69,7 +69,8 @@ final class NodeJoins {
         }
 
         var owner = context.messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
-        var observer = following.map(rules -> new ClusterObserver(context.getSystem(), settings, rules, layer.hosts()));
+        var observer = following.map(
+                rules -> new ClusterObserver(context.getSystem(), settings, rules, layer.hosts(), startup::locationOf));
         var setup = new HostJoin.Setup(
                 settings.joining().retry(), observer.map(cluster -> cluster::observe), isEmbedded, owner);
         joinActor = context.spawn(HostJoin.create(candidates, setup), "ring-join");

@@ -32,6 +32,7 @@ final class NodeStartup {
     private final HostDisks disks;
     private final RingView emptyRing;
     private final Randomness random;
+    private final Racks racks;
 
     /** The nodes that callers have added to the configured ones, each with the request that created it. */
     private final SortedMap<NodeId, JoinRequest> added = new TreeMap<>();
@@ -41,6 +42,7 @@ final class NodeStartup {
         this.settings = settings;
         this.emptyRing = RingView.empty(settings.ring().partitioner());
         this.random = Randomness.of(system, "tokens");
+        this.racks = new Racks(settings, disks, !HostLinks.hasArtery(system));
         for (var node : AddedNodes.read(settings.directorySettings(), disks)) {
             var recordFile = new NodeRecordFile(
                     disks.of(node.node()).disk(), settings.ring().partitioner());
@@ -92,7 +94,28 @@ final class NodeStartup {
 
     Location locationOf(NodeId node) {
         var addedNode = added.get(node);
-        return addedNode != null ? addedNode.location() : settings.locations().getOrDefault(node, settings.location());
+        return addedNode != null ? addedNode.location() : racks.locationOf(node);
+    }
+
+    Racks racks() {
+        return racks;
+    }
+
+    /** Returns a caller's request with the rack that the host chooses, if the request has {@link HostSettings#location}. */
+    JoinRequest withLocation(JoinRequest request, Optional<RingView> ring) {
+        if (!settings.choosesRack() || !request.location().equals(settings.location())) {
+            return request;
+        }
+        var node = request.node();
+        var location = nodes().contains(node)
+                ? locationOf(node)
+                : racks.choose(request.deadNode().stream(), ring.orElse(emptyRing));
+        if (request instanceof Replace) {
+            return new Replace(node, request.deadNode().orElseThrow(), location);
+        }
+        return request instanceof Join
+                ? new Join(node, location, request.tokens(), request.allocation())
+                : new Bootstrap(node, location, request.tokens(), request.allocation());
     }
 
     NodeSettings settingsOf(NodeId node) {

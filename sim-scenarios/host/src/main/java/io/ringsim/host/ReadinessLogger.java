@@ -158,7 +158,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         SchemaDrift.describeDifferences(
                         settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded)
                 .forEach(difference -> findings.put(difference, Level.WARN));
-        if (isEmbedded && HostLinks.hasArtery(system)) {
+        if (HostLinks.hasArtery(system)) {
             findings.putAll(MemberPlacement.findings(node.knowledge(), hosts));
         }
         var log = getContext().getLog();

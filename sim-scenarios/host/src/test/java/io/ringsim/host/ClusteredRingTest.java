@@ -31,7 +31,7 @@ class ClusteredRingTest {
         akka.actor.provider = cluster
         akka.cluster.seed-nodes = ["akka://shop@10.0.0.1:25520"]
         akka.cluster.distributed-data.role = web
-        ringsim.host { role = store, initial-hosts = 3, commitlog-sync = batch }
+        ringsim.host { role = store, initial-hosts = 3 }
         ringsim.host.stream-throughput-outbound = 16KiB/s # so that a join lasts a while
         """;
 

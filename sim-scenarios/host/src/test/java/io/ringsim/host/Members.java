@@ -30,7 +30,7 @@ final class Members implements AutoCloseable {
         akka.actor { provider = cluster, allow-java-serialization = on, warn-about-java-serializer-usage = off }
         akka.cluster.seed-nodes = ["akka://shop@10.0.0.1:25520"]
         akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
-        ringsim.host { initial-hosts = 3, commitlog-sync = batch, ring-delay = 3s }
+        ringsim.host { initial-hosts = 3, ring-delay = 3s }
         """;
 
     final Simulation simulation;

@@ -108,7 +108,7 @@ class ShardedEntitiesTest {
     @Test
     void entitiesSurviveAPowerLossOfAllMembers() {
         try (var members = new Members()) {
-            var all = members.hosts(3, SETTINGS.replace("commitlog-sync = batch,", ""));
+            var all = members.hosts(3, SETTINGS);
             all.forEach(Counters::init);
             for (int round = 0; round < 10; round++) {
                 IDS.forEach(id -> members.await(Counters.increment(all.get(0), id)));

@@ -56,6 +56,7 @@ final class JoinConfig {
         return new HostSettings(
                 configured.ring(),
                 nodes.get(0).location(),
+                /* choosesRack= */ false,
                 configured.locations(),
                 configured.directory(),
                 tokens,

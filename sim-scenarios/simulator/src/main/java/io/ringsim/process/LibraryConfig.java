@@ -24,13 +24,14 @@ public final class LibraryConfig {
     /**
      * Returns the defaults. The properties resolve substitutions such as {@code user.home}. List elements such as
      * {@code akka.cluster.seed-nodes.0} are also kept: Akka validates each configuration against the system properties,
-     * and would refuse to start without them. Hosts need no TLS, because a simulated network opens no real port.
+     * and would refuse to start without them. Hosts need no TLS or login, because a simulated network opens no real port.
      */
     static Config of(Config properties) {
         var config = ConfigFactory.parseResources(LibraryConfig.class.getClassLoader(), "reference.conf")
                 .withFallback(properties.withoutPath("akka").withoutPath("ringsim"))
                 .resolve()
-                .withValue("ringsim.host.internode-tls.required", ConfigValueFactory.fromAnyRef(false));
+                .withValue("ringsim.host.internode-tls.required", ConfigValueFactory.fromAnyRef(false))
+                .withValue("ringsim.host.cql-login-required", ConfigValueFactory.fromAnyRef(false));
         for (var key :
                 properties.entrySet().stream().map(Map.Entry::getKey).sorted().toList()) {
             if (key.matches("akka\\..*\\.\"?\\d+\"?")) {

@@ -220,10 +220,9 @@ class HostingReaderTest {
         var swept =
                 HostConfigs.parse(ScenarioReader.read(SUITE).ring().hosting().config());
 
-        for (var key : List.of("ringsim.host.repair-interval")) {
-            assertThat(swept.getString(key)).isEqualTo(shipped.getString(key));
-        }
-        assertThat(Files.readString(SUITE))
-                .contains("commitlog_sync: " + shipped.getString("ringsim.host.commitlog-sync"));
+        var key = "ringsim.host.repair-interval";
+        assertThat(swept.getString(key)).isEqualTo(shipped.getString(key));
+        assertThat(shipped.getObject("ringsim.host")).doesNotContainKey("commitlog-sync");
+        assertThat(Files.readString(SUITE)).doesNotContain("commitlog_sync");
     }
 }

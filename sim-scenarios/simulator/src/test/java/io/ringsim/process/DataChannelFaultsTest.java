@@ -37,7 +37,7 @@ class DataChannelFaultsTest {
                 ringsim.host {
                   name = host%1$d, listen-address = "10.0.0.%1$d", seeds = ["10.0.0.1:25520"]
                   keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
-                  commitlog-sync = batch, ring-delay = 2s, bootstrap-retry = 5s
+                  ring-delay = 2s, bootstrap-retry = 5s
                   stream-port = %2$d, stream-throughput-outbound = 200B
                 }
                 """.formatted(number, STREAM_PORT);

@@ -59,6 +59,7 @@ final class HostMembership {
                 List.of(),
                 false,
                 OptionalInt.empty(),
+                true,
                 false,
                 Optional.empty());
     }

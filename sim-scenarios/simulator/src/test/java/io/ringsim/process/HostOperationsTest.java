@@ -37,7 +37,6 @@ class HostOperationsTest {
               name = host%1$d, listen-address = "10.0.0.%1$d", rack = r1, nodes = 1, num-tokens = 1
               seeds = ["10.0.0.1:25520", "10.0.0.2:25520", "10.0.0.3:25520"]
               keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 2 }, tables = [orders] }
-              commitlog-sync = batch
               ring-delay = 2s
             }
             """.formatted(number);

@@ -34,7 +34,6 @@ class OtherRingTest {
                   name = host%1$d, listen-address = "10.0.0.%1$d", rack = r%1$d, nodes = 2, num-tokens = 4
                   seeds = ["10.0.0.1:25520"]
                   keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
-                  commitlog-sync = batch
                   ring-delay = 2s
                 }
                 """.formatted(number));

@@ -60,6 +60,7 @@ final class Suites {
             "host-regressions/wrong-directories",
             "host-regressions/removal-after-a-full-restart",
             "host-regressions/undeliverable-hint",
+            "host-regressions/power-loss-of-all-hosts",
             "host-regressions/ready-before-formed",
             "host-regressions/first-seed-loses-its-disk",
             "host-regressions/wrong-clock",

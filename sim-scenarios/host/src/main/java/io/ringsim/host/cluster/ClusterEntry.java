@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The steps by which a host founds or adopts a ring, and starts or joins the Akka cluster of that ring. Runs in the
@@ -239,7 +240,11 @@ final class ClusterEntry {
         if (peers.isApplication() && settings.initialHosts().isPresent()) {
             hosts.clear();
         }
-        return new FoundingRule(settings.initialHosts(), seedEntryCount, hosts, seeds.openName(), settings.isGuest());
+        var initialHosts = settings.initialHosts();
+        if (initialHosts.isEmpty() && seedEntryCount == 1 && seeds.openName().isEmpty() && !settings.mayFoundAlone()) {
+            initialHosts = OptionalInt.of(2);
+        }
+        return new FoundingRule(initialHosts, seedEntryCount, hosts, seeds.openName(), settings.isGuest());
     }
 
     /**

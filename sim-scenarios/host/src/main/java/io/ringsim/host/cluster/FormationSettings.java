@@ -15,6 +15,8 @@ import java.util.OptionalInt;
  * @param nodes the nodes with which the host would found a ring; empty if the host replaces nodes of an existing ring
  * @param isSeed whether the host is a seed even if no seed list names it
  * @param initialHosts the number of hosts that found a ring; 0 if only an operator does, and empty for all seeds
+ * @param mayFoundAlone whether the host founds a ring by itself if it is the only seed. If not, and unless
+ *     {@code initialHosts} is set, it waits for a second host
  * @param isGuest whether the actor system and its cluster belong to an application, so that the host must not join, leave
  *     or terminate them
  * @param role the role of the cluster members that may run hosts; empty if all may
@@ -28,6 +30,7 @@ public record FormationSettings(
         List<FoundingNode> nodes,
         boolean isSeed,
         OptionalInt initialHosts,
+        boolean mayFoundAlone,
         boolean isGuest,
         Optional<String> role) {
     public FormationSettings {

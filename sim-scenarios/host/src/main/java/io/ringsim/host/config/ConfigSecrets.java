@@ -12,20 +12,14 @@ final class ConfigSecrets {
 
     private ConfigSecrets() {}
 
-    /**
-     * Masks the values of passwords and of unknown keys, because an unknown key may be a misspelt password key.
-     *
-     * @param knownKeys the valid keys of the section; empty if the user chooses the names, as in {@code keyspaces}
-     */
-    static ConfigObject maskSecrets(ConfigObject section, ConfigObject knownKeys) {
+    /** Masks the values of passwords. */
+    static ConfigObject maskSecrets(ConfigObject section) {
         var result = section;
         for (var entry : section.entrySet()) {
             var key = entry.getKey();
-            boolean isUnknown = !knownKeys.isEmpty() && !knownKeys.containsKey(key);
-            if (!isUnknown && entry.getValue() instanceof ConfigObject subsection) {
-                var subsectionKeys = knownKeys.get(key) instanceof ConfigObject keys ? keys : knownKeys;
-                result = result.withValue(key, maskSecrets(subsection, subsectionKeys));
-            } else if (isUnknown || isSecret(key, entry.getValue())) {
+            if (entry.getValue() instanceof ConfigObject subsection) {
+                result = result.withValue(key, maskSecrets(subsection));
+            } else if (isSecret(key, entry.getValue())) {
                 result = result.withValue(key, ConfigValueFactory.fromAnyRef("***"));
             }
         }

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.host.Exposure;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.disk.DataDirectories;
@@ -21,6 +22,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.streaming.channel.DataChannelSettings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,13 +44,16 @@ import javax.net.ssl.SSLContext;
  * @param name the name of the host
  * @param settings the settings of its nodes
  * @param akka the resolved configuration of its actor system
- * @param warnings warnings about unknown keys and unsafe settings
+ * @param warnings warnings about ignored and unsafe settings
  */
 public record HostConfig(String name, HostSettings settings, Admin admin, Config akka, List<Problem> warnings) {
     /** The name of every host's actor system. */
     public static final String SYSTEM = "ringsim";
 
     private static final String ROOT = HostKeys.ROOT;
+    /** The text that sets a key without a configuration file. */
+    public static final String PROPERTY_PREFIX = "RINGSIM_JAVA_OPTS=-D" + ROOT + ".";
+
     private static final String ARTERY_TLS = "akka.remote.artery.ssl";
     private static final String DOWNING_PROVIDER = "akka.cluster.downing-provider-class";
 
@@ -113,8 +118,12 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         keys.checkNames(
                 "ringsim", sectionsOf(resolved), sectionsOf(defaults.get()).keySet());
         keys.checkGcThresholds();
-        keys.checkInternodeTls(
-                resolved.hasPath(SchemaFileUpdater.STORAGE_CONF) ? "RINGSIM_JAVA_OPTS=-D" + ROOT + "." : "");
+        if (resolved.hasPath(SchemaFileUpdater.STORAGE_CONF)) { // that file has its own address and login for clients
+            keys.checkInternodeTls(PROPERTY_PREFIX);
+        } else {
+            keys.checkInternodeTls(/* prefix= */ "");
+            keys.checkCqlUsers(settings);
+        }
         checkArteryTransport(file, resolved, defaults, problems);
         var akka = buildAkkaConfig(keys, resolved, tls(settings).isPresent());
         var admin = new Admin(
@@ -189,7 +198,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         akkaSettings.put(HostKeys.TRANSPORT, hasTls ? "tls-tcp" : "tcp");
         akkaSettings.put("akka.remote.artery.canonical.hostname", keys.text("listen-address"));
         akkaSettings.put("akka.remote.artery.canonical.port", keys.port("port"));
-        akkaSettings.put("akka.remote.artery.bind.hostname", keys.bindAddress());
+        akkaSettings.put(Exposure.ARTERY_BIND, keys.bindAddress());
         // ClusterFormation joins the cluster instead of Akka, because a seed without data must not start a cluster.
         akkaSettings.put("akka.cluster.seed-nodes", List.of());
         akkaSettings.put(DOWNING_PROVIDER, ""); // ClusterFormation downs hosts
@@ -216,6 +225,18 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
                 invalid, String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", ""));
     }
 
+    /**
+     * Checks that the host may start on its directories. Changes nothing, and needs no lock.
+     *
+     * @throws IOException with the cause and a remedy
+     */
+    public void checkDirectories() throws IOException {
+        directories().check(settings.directorySettings());
+        if (Exposure.isExposed(akka.getString(Exposure.ARTERY_BIND), settings)) {
+            directories().checkAbsolute();
+        }
+    }
+
     /** Returns the directories for data and commit logs. */
     public DataDirectories directories() {
         var configured = new HostKeys(Path.of(""), akka.getConfig(ROOT), new Problems()).directories();
@@ -237,7 +258,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     /** Returns the effective settings as JSON, with passwords masked. */
     public String render() {
         var effective = HostKeys.keysOf(settings.tuning()).withFallback(akka.getConfig(ROOT));
-        return ConfigSecrets.maskSecrets(effective.root(), HostKeys.DEFAULTS.root())
+        return ConfigSecrets.maskSecrets(effective.root())
                 .render(ConfigRenderOptions.concise().setFormatted(true));
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.host.disk;
 
+import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.input.Source;
 import io.ringsim.ring.NodeId;
@@ -61,6 +62,32 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
         }
         HostDirectory.check(settings);
         DirectoryIdentities.check(settings, disks());
+    }
+
+    /**
+     * Checks that each directory is absolute, or already holds data of a ring. In another working directory, a relative
+     * path would look like the disk of a new host, which may found an empty ring. Changes nothing.
+     *
+     * @throws IOException with the absolute path of the directory
+     */
+    public void checkAbsolute() throws IOException {
+        boolean hasRing = Files.exists(data.get(0).resolve(ClusterFormation.IDENTITY));
+        for (var path : Stream.concat(data.stream(), commitLog.stream()).toList()) {
+            if (!path.isAbsolute()
+                    && (!hasRing || HostDisks.inDirectory(path).nodes().isEmpty())) {
+                throw new DataFormat.Unsupported(keyOf(path) + " is the relative path " + path + ", and "
+                        + path.toAbsolutePath().normalize() + " holds no data of a ring. A host that listens beyond"
+                        + " loopback needs an absolute path, so that another working directory cannot start it without"
+                        + " its data. Set the absolute path of the host's data, or of a new directory for a new host");
+            }
+        }
+    }
+
+    private String keyOf(Path path) {
+        if (path.equals(data.get(0))) {
+            return "data-directory";
+        }
+        return data.contains(path) ? "an entry of more-data-directories" : "commitlog-directory";
     }
 
     /**

@@ -14,9 +14,15 @@ import java.util.TreeMap;
  * @param name the name of the host
  * @param directory the first data directory
  * @param nodes the configured nodes, each with its datacenter and rack
+ * @param choosesRack whether no rack is configured, so that a member may have any
  */
 public record DirectorySettings(
-        String name, String cluster, Partitioner partitioner, Path directory, SortedMap<NodeId, Location> nodes) {
+        String name,
+        String cluster,
+        Partitioner partitioner,
+        Path directory,
+        SortedMap<NodeId, Location> nodes,
+        boolean choosesRack) {
     public DirectorySettings {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
     }

@@ -3,18 +3,19 @@ package io.ringsim.host.disk;
 import io.ringsim.host.cluster.FoundingState;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.operation.JoinRequest;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.CorruptFileException;
-import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -103,7 +104,10 @@ public final class HostDirectory implements Closeable {
                 AddedNodes.read(settings, disks).stream().map(JoinRequest::node).toList();
         for (var node : disks.nodes()) {
             if (!addedNodes.contains(node)) {
-                checkNode(node, disks.of(node).disk(), settings);
+                var location = locationOfMember(node, disks, settings);
+                if (location.isPresent()) {
+                    checkMember(node, location.get(), settings);
+                }
             }
         }
     }
@@ -132,29 +136,30 @@ public final class HostDirectory implements Closeable {
         return new DataFormat.Unsupported(directory + ": " + newer.getMessage() + ". Nothing was changed", newer);
     }
 
-    /**
-     * Checks that a node that is a ring member is still configured, with the same datacenter and rack. A member that
-     * changed its location would own other ranges without having their data.
-     */
-    private static void checkNode(NodeId node, Disk disk, DirectorySettings settings) throws IOException {
+    /** Returns the datacenter and rack that a node has stored, or empty if the node is not a member of the ring. */
+    public static Optional<Location> locationOfMember(NodeId node, HostDisks disks, DirectorySettings settings)
+            throws IOException {
+        if (!disks.nodes().contains(node)) {
+            return Optional.empty();
+        }
         NodeRecord record;
         try {
-            record = new NodeRecordFile(disk, settings.partitioner()).read();
+            record = new NodeRecordFile(disks.of(node).disk(), settings.partitioner()).read();
         } catch (CorruptFileException reportedByTheNode) {
-            return;
+            return Optional.empty();
         } catch (NodeRecordFile.NewerFormat newer) {
             throw refusal(settings.directory().resolve(node.value()), newer);
         }
-        if (!record.isMember()) {
-            return;
-        }
-        for (var saved : record.peers()) {
-            if (saved.node().equals(node)) {
-                checkMember(node, saved.location(), settings);
-            }
-        }
+        return record.peers().stream()
+                .filter(saved -> record.isMember() && saved.node().equals(node))
+                .map(Endpoint::location)
+                .findFirst();
     }
 
+    /**
+     * Checks that a ring member is still configured, with the same datacenter and rack. A member that changed its
+     * location would own other ranges without having their data.
+     */
     private static void checkMember(NodeId node, Location savedLocation, DirectorySettings settings)
             throws DataFormat.Unsupported {
         var location = settings.nodes().get(node);
@@ -163,6 +168,9 @@ public final class HostDirectory implements Closeable {
                     + " holds a member of the ring, but the configuration starts only "
                     + settings.nodes().keySet() + ". Restore the previous name and nodes, and decommission " + node
                     + " first. If it has already been removed, move its directory aside");
+        }
+        if (settings.choosesRack()) {
+            location = new Location(location.datacenter(), savedLocation.rack());
         }
         if (!savedLocation.equals(location)) {
             throw new DataFormat.Unsupported(

@@ -43,6 +43,7 @@ final class EmbeddedRingSettings {
         return new HostSettings(
                 new HostSettings.RingSettings(EmbeddedRing.CLUSTER, Partitioner.MURMUR3, List.of(), List.of()),
                 layout.locationOf(1),
+                /* choosesRack= */ false,
                 locations,
                 directory,
                 tokens,

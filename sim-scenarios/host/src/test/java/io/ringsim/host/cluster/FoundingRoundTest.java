@@ -66,6 +66,7 @@ class FoundingRoundTest {
                             nodesOf(name),
                             false,
                             OptionalInt.empty(),
+                            true,
                             false,
                             Optional.empty()),
                     random);

@@ -56,7 +56,7 @@ class HostConfigTest {
         assertThat(config.settings().joining().tokens()).isEqualTo(16);
         assertThat(config.settings().joining().seed()).isTrue();
         assertThat(config.settings().tuning().operations().ringDelay()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(config.settings().tuning().engine().sync()).isEqualTo(SyncMode.periodic());
+        assertThat(config.settings().tuning().engine().sync()).isEqualTo(SyncMode.batch());
         assertThat(config.settings().ring().schema()).hasSize(2);
         assertThat(config.settings().joining().initialHosts()).isEmpty();
         assertThat(config.akka().getStringList("akka.cluster.seed-nodes")).isEmpty();
@@ -89,7 +89,7 @@ class HostConfigTest {
                         assertThat(bad.problems()).extracting(Problem::line).contains(2, 3, 4, 5))
                 .withMessageContaining("seeds: the list is empty")
                 .withMessageContaining("host.conf:4:1: commitlog-sync: 'sometimes' is not a valid sync mode")
-                .withMessageContaining("use periodic, batch or group");
+                .withMessageContaining("use batch, group or periodic");
     }
 
     @Test
@@ -110,32 +110,22 @@ class HostConfigTest {
     }
 
     @Test
-    void anUnknownSectionGetsAWarning() throws IOException {
-        var config = read("""
-            ringsim.host { name = h1, seeds = ["127.0.0.1:25520"] }
-            ringsim.streamin.window = 1MiB
-            """);
-
-        assertThat(config.warnings()).anyMatch(warning -> warning.headline().contains("unknown key ringsim.streamin"));
-    }
-
-    @Test
-    void anUnknownKeyGetsAWarningWithASuggestion() throws IOException {
-        var config = read("""
+    void anUnknownKeyOrSectionIsAnErrorWithASuggestion() {
+        assertThatThrownBy(() -> read("""
             ringsim.host {
               name = h1
               seeds = ["127.0.0.1:25520"]
               num_tokens = 4
               admin.prot = 80
             }
-            """);
-
-        assertThat(config.warnings())
-                .extracting(Problem::headline)
-                .anySatisfy(line ->
-                        assertThat(line).contains("ringsim.host.num_tokens").contains("num-tokens"))
-                .anySatisfy(line ->
-                        assertThat(line).contains("ringsim.host.admin.prot").contains("port"));
+            ringsim.streamin.window = 1MiB
+            """))
+                .hasMessageContainingAll(
+                        "host.conf:4:1: unknown key ringsim.host.num_tokens",
+                        "num-tokens",
+                        "host.conf:5:1: unknown key ringsim.host.admin.prot",
+                        "port",
+                        "unknown key ringsim.streamin");
     }
 
     @Test
@@ -256,23 +246,20 @@ class HostConfigTest {
               name = h1
               seeds = ["127.0.0.1:25520"]
               internode-tls.key-store-password = "s3cret"
-              admin.token = s3cret
-              cql-tls.key-store-pasword = s3cret
-              ldap { bind-password = s3cret, hosts = [ldap] }
             }
             """).render();
 
         assertThat(printed)
                 .doesNotContain("s3cret")
                 .contains("\"key-store-password\" : \"***\"")
-                .contains("\"trust-store-password\" : \"\"")
-                .contains("ldap");
+                .contains("\"trust-store-password\" : \"\"");
     }
 
     @Test
     void errorsAndDescriptionsQuoteNoPassword() throws IOException {
         var host = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], cql-tls.key-store-password%s\n}";
-        for (var malformed : List.of(" s3cret", " = a:s3cret", " = s3cret@b", " = s3cret[1]", " = s3cret{a:b}")) {
+        for (var malformed :
+                List.of(" s3cret", " = a:s3cret", " = s3cret@b", " = s3cret[1]", " = s3cret{a:b}", "s = s3cret")) {
             assertThatExceptionOfType(BadInputException.class)
                     .isThrownBy(() -> read(host.formatted(malformed)))
                     .withMessageContaining("host.conf:")
