@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.ActorRef;
+import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
@@ -168,6 +170,28 @@ class SimulatedJournalTest {
         }
 
         assertThat(stored).hasSize(8).containsOnly("abc", "c");
+    }
+
+    @Test
+    void anActorThatIsRestartedDuringAWriteRecoversThatWrite() {
+        for (int seed = 1; seed <= 8; seed++) {
+            try (var simulation = Simulation.seeded(seed)) {
+                var system = simulation.start("desk", Behaviors.<Void>empty(), config(""));
+                var first = system.systemActorOf(Notebook.create(stored::add), "first", akka.actor.typed.Props.empty());
+                simulation.runFor(WAIT);
+                simulation.journal().latency(Duration.ofSeconds(1), Duration.ZERO);
+                first.tell(List.of("a"));
+                simulation.runFor(Duration.ofMillis(100));
+
+                Adapter.toClassic(first).tell(PoisonPill.getInstance(), ActorRef.noSender());
+                simulation.journal().latency(Duration.ofMillis(1), Duration.ofMillis(1));
+                system.systemActorOf(Notebook.create(stored::add), "second", akka.actor.typed.Props.empty())
+                        .tell(List.of("b"));
+                simulation.runFor(WAIT);
+            }
+        }
+
+        assertThat(stored).hasSize(8).containsOnly("ab");
     }
 
     @Test

@@ -71,6 +71,7 @@ class PersistencePluginsTest {
             }),
             "replies",
             Props.empty()));
+    private final akka.actor.ActorRef stoppedEntity = Adapter.toClassic(system.ignoreRef());
     private final akka.actor.ActorRef journal = Persistence.get(system).journalFor("", ConfigFactory.empty());
     private final akka.actor.ActorRef snapshots = Persistence.get(system).snapshotStoreFor("", ConfigFactory.empty());
 
@@ -95,11 +96,15 @@ class PersistencePluginsTest {
         return new AtomicWrite(CollectionConverters.asScala(events).toList());
     }
 
-    /** Returns the kinds of the replies for the single events. */
-    private List<String> write(AtomicWrite... writes) {
+    private static Object writeMessages(akka.actor.ActorRef writer, AtomicWrite... writes) {
         var envelopes = CollectionConverters.asScala(List.<PersistentEnvelope>of(writes))
                 .toList();
-        return send(journal, new JournalProtocol.WriteMessages(envelopes, self, 1)).stream()
+        return new JournalProtocol.WriteMessages(envelopes, writer, 1);
+    }
+
+    /** Returns the kinds of the replies for the single events. */
+    private List<String> write(AtomicWrite... writes) {
+        return send(journal, writeMessages(self, writes)).stream()
                 .skip(1)
                 .map(reply -> reply.getClass().getSimpleName().replace("WriteMessage", ""))
                 .toList();
@@ -166,6 +171,19 @@ class PersistencePluginsTest {
     }
 
     @Test
+    void aRecoveryWaitsForThePendingWritesAndDeletionsOfItsEntityEvenIfOneFails() {
+        write(atomic("w", 1, "a"));
+
+        journal.tell(writeMessages(stoppedEntity, atomic("w", 2, "b")), stoppedEntity);
+        journal.tell(writeMessages(stoppedEntity, atomic("other", 2, "x")), stoppedEntity);
+        journal.tell(writeMessages(stoppedEntity, atomic("w", 3, "c")), stoppedEntity);
+        assertThat(replay(1, 9, 9)).containsExactly("a", "b", "c", 3L);
+
+        journal.tell(new JournalProtocol.DeleteMessagesTo("p", 2, stoppedEntity), stoppedEntity);
+        assertThat(replay(1, 9, 9)).containsExactly("c", 3L);
+    }
+
+    @Test
     void aLiveQueryFollowsTheJournalUpToItsBound() {
         var queries = PersistenceQuery.get(system);
         write(atomic("w", 1, "a", "b"));
@@ -219,7 +237,11 @@ class PersistencePluginsTest {
     void concurrentDeletionsLeaveTheHigherBound() {
         write(atomic("w", 1, numbers(1, 2000)));
 
-        List.of(13L, 17L, 15L).forEach(to -> journal.tell(new JournalProtocol.DeleteMessagesTo("p", to, self), self));
+        var plugin = system.settings().config().getConfig("ringsim.persistence.journal");
+        for (long to : List.of(13L, 17L, 15L)) {
+            var ofOtherMember = Persistence.get(system).journalFor("journal" + to, plugin.atKey("journal" + to));
+            ofOtherMember.tell(new JournalProtocol.DeleteMessagesTo("p", to, self), self);
+        }
         members.runFor(10);
 
         assertThat(received).hasSize(3).hasOnlyElementsOfType(DeleteMessagesSuccess.class);
@@ -394,6 +416,37 @@ class PersistencePluginsTest {
                 snapshots,
                 new SnapshotProtocol.DeleteSnapshots("p", SnapshotSelectionCriteria.create(20, Long.MAX_VALUE, 11, 0)));
         assertThat(load(latest, 99)).contains("a");
+    }
+
+    @Test
+    void aLoadWaitsForThePendingSavesAndDeletionsOfItsEntity() {
+        var latest = SnapshotSelectionCriteria.latest();
+        save(1, "a");
+
+        snapshots.tell(new SnapshotProtocol.SaveSnapshot(SnapshotMetadata.apply("p", 2), "b"), stoppedEntity);
+        assertThat(load(latest, 9)).contains("b");
+
+        snapshots.tell(new SnapshotProtocol.SaveSnapshot(SnapshotMetadata.apply("p", 3), "c"), stoppedEntity);
+        snapshots.tell(new SnapshotProtocol.DeleteSnapshots("p", latest), stoppedEntity);
+        assertThat(load(latest, 9)).isEmpty();
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void aDurableStateIsReadAfterItsPendingUpsertsAndDeletions() {
+        var store = states();
+        members.await(store.upsertObject("p", 1, "a", ""));
+        var mutable = new byte[] {3};
+
+        store.upsertObject("p", 2, "b", "");
+        store.upsertObject("p", 3, mutable, "");
+        mutable[0] = 4;
+        assertThat(members.await(store.getObject("p")).value()).contains(new byte[] {3});
+
+        store.deleteObject("p", 4);
+        assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.empty(), 4));
+        store.deleteObject("p");
+        assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.empty(), 0));
     }
 
     @SuppressWarnings("unchecked")

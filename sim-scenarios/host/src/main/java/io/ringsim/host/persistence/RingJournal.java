@@ -28,6 +28,7 @@ final class RingJournal extends AsyncWriteJournal {
     private final ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     private final Materializer materializer = Materializer.apply(context());
     private final EventTable events = new EventTable(system);
+    private final PendingWrites pending = new PendingWrites(context().dispatcher());
 
     /**
      * Serializes the writes, and appends them in order. The result has one element for each write: empty if the write
@@ -57,7 +58,9 @@ final class RingJournal extends AsyncWriteJournal {
                 rejections.add(Optional.of(notSerializable));
             }
         }
-        return PersistenceTable.toScala(appendInOrder(batches).thenApply(any -> rejections));
+        var id = writes.iterator().next().persistenceId();
+        return PersistenceTable.toScala(
+                pending.write(id, () -> appendInOrder(batches)).thenApply(any -> rejections));
     }
 
     private CompletionStage<Done> appendInOrder(List<List<EventTable.Serialized>> batches) {
@@ -70,12 +73,13 @@ final class RingJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
-        return PersistenceTable.toScalaVoid(events.delete(id, to));
+        return PersistenceTable.toScalaVoid(pending.write(id, () -> events.delete(id, to)));
     }
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
-        return PersistenceTable.toScala(events.readHighestSequenceNr(id, ConsistencyLevel.SERIAL));
+        return PersistenceTable.toScala(
+                pending.read(id, () -> events.readHighestSequenceNr(id, ConsistencyLevel.SERIAL)));
     }
 
     @Override

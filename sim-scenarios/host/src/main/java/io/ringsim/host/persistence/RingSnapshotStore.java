@@ -30,10 +30,12 @@ final class RingSnapshotStore extends SnapshotStore {
     private final ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     private final Materializer materializer = Materializer.apply(context());
     private final PersistenceTable table = new PersistenceTable(system, PersistenceTable.Plugin.SNAPSHOT_STORE);
+    private final PendingWrites pending = new PendingWrites(context().dispatcher());
 
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String id, SnapshotSelectionCriteria criteria) {
-        var latest = selectMatching("snapshot, metadata", id, criteria).runWith(Sink.headOption(), materializer);
+        var latest = pending.read(
+                id, () -> selectMatching("snapshot, metadata", id, criteria).runWith(Sink.headOption(), materializer));
         return PersistenceTable.toScala(latest.thenApply(latestRow -> latestRow.map(row -> toSnapshot(id, row))));
     }
 
@@ -67,15 +69,21 @@ final class RingSnapshotStore extends SnapshotStore {
                 CompletableFuture.completedFuture(new Snapshot(state)).thenCompose(snapshot -> insert(key, snapshot)));
     }
 
+    /** Serializes the snapshot before it waits for earlier writes, because the state may be mutable. */
     private CompletionStage<List<CqlRow>> insert(SnapshotMetadata key, Snapshot snapshot) {
-        return table.execute(
-                "INSERT INTO $table (persistence_id, sequence_nr, saved_at, snapshot, metadata) VALUES (?, ?, ?, ?, ?)",
-                ConsistencyLevel.QUORUM,
+        var blob = table.serialize(snapshot);
+        var metadata =
+                OptionConverters.toJava(key.metadata()).map(table::serialize).orElse(null);
+        return pending.write(
                 key.persistenceId(),
-                key.sequenceNr(),
-                key.timestamp(),
-                table.serialize(snapshot),
-                OptionConverters.toJava(key.metadata()).map(table::serialize).orElse(null));
+                () -> table.execute(
+                        "INSERT INTO $table (persistence_id, sequence_nr, saved_at, snapshot, metadata) VALUES (?, ?, ?, ?, ?)",
+                        ConsistencyLevel.QUORUM,
+                        key.persistenceId(),
+                        key.sequenceNr(),
+                        key.timestamp(),
+                        blob,
+                        metadata));
     }
 
     @Override
@@ -88,9 +96,9 @@ final class RingSnapshotStore extends SnapshotStore {
 
     @Override
     public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
-        return PersistenceTable.toScalaVoid(selectMatching("writetime(snapshot) AS written", id, criteria)
-                .mapAsync(1, row -> deleteRow(id, row))
-                .run(materializer));
+        var deletions =
+                selectMatching("writetime(snapshot) AS written", id, criteria).mapAsync(1, row -> deleteRow(id, row));
+        return PersistenceTable.toScalaVoid(pending.write(id, () -> deletions.run(materializer)));
     }
 
     private CompletionStage<List<CqlRow>> deleteRow(String id, CqlRow row) {

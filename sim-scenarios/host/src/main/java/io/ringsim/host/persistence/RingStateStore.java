@@ -28,9 +28,11 @@ final class RingStateStore implements DurableStateStoreProvider {
 
     private final PersistenceTable table;
     private final TimestampGenerator writeIdGenerator;
+    private final PendingWrites pending;
 
     RingStateStore(ExtendedActorSystem system) {
         this.table = new PersistenceTable(system, PersistenceTable.Plugin.STATE);
+        this.pending = new PendingWrites(system.dispatcher());
         this.writeIdGenerator = new TimestampGenerator(
                 Adapter.toTyped(system), "durable state " + system.provider().getDefaultAddress());
     }
@@ -57,24 +59,32 @@ final class RingStateStore implements DurableStateStoreProvider {
     }
 
     /**
-     * Stores a revision if the previous revision is the current one. Each call also stores a unique write id. If the
-     * condition fails, the id shows whether an earlier attempt of this same call has already stored the revision.
+     * Stores a revision after the pending writes. The state is serialized at once, because it may be mutable.
      *
      * @param state the new state, or empty to record a deletion
      * @param tag the tag of the state, or an empty string for none
      */
     private CompletionStage<Done> write(String id, long revision, Optional<Object> state, String tag) {
-        var writeId = writeIdGenerator.randomUuid();
         List<String> tags = tag.isEmpty() ? List.of() : List.of(tag);
         // Serializing inside a stage turns an exception into a failed stage.
         return CompletableFuture.completedFuture(state)
-                .thenCompose(value -> table.writeIf(
+                .thenApply(value -> value.map(object -> toBlob(object, tags)))
+                .thenCompose(blob -> pending.write(id, () -> update(id, revision, blob)));
+    }
+
+    /**
+     * Stores a revision if the previous revision is the current one. Each call also stores a unique write id. If the
+     * condition fails, the id shows whether an earlier attempt of this same call has already stored the revision.
+     */
+    private CompletionStage<Done> update(String id, long revision, Optional<byte[]> state) {
+        var writeId = writeIdGenerator.randomUuid();
+        return table.writeIf(
                         "UPDATE $table SET revision = ?, write_id = ?, state = ? WHERE persistence_id = ? IF revision = ?",
                         revision,
                         writeId,
-                        value.map(object -> toBlob(object, tags)).orElse(null),
+                        state.orElse(null),
                         id,
-                        revision == 1 ? null : revision - 1))
+                        revision == 1 ? null : revision - 1)
                 .thenCompose(result -> PersistenceTable.isApplied(result)
                         ? CompletableFuture.completedFuture(Done.getInstance())
                         : requireStored(id, revision, writeId));
@@ -103,8 +113,9 @@ final class RingStateStore implements DurableStateStoreProvider {
     private final class JavaStore implements DurableStateUpdateStore<Object> {
         @Override
         public CompletionStage<GetObjectResult<Object>> getObject(String id) {
-            return read(id).thenApply(stored -> new GetObjectResult<>(
-                    stored.flatMap(row -> Payload.readOne(table, row, "state")), revisionOf(stored)));
+            return pending.read(id, () -> read(id))
+                    .thenApply(stored -> new GetObjectResult<>(
+                            stored.flatMap(row -> Payload.readOne(table, row, "state")), revisionOf(stored)));
         }
 
         @Override
@@ -121,10 +132,13 @@ final class RingStateStore implements DurableStateStoreProvider {
         @SuppressWarnings("deprecation") // Akka still requires it
         public CompletionStage<Done> deleteObject(String id) {
             // The condition keeps a repeated attempt from deleting a later state.
-            return read(id).thenCompose(stored -> table.writeIf(
-                            "DELETE FROM $table WHERE persistence_id = ? IF write_id = ?",
+            return pending.write(
                             id,
-                            stored.map(row -> row.get("write_id", UUID.class)).orElse(null)))
+                            () -> read(id).thenCompose(stored -> table.writeIf(
+                                    "DELETE FROM $table WHERE persistence_id = ? IF write_id = ?",
+                                    id,
+                                    stored.map(row -> row.get("write_id", UUID.class))
+                                            .orElse(null))))
                     .thenApply(result -> Done.getInstance());
         }
     }
