@@ -88,7 +88,7 @@ public final class Codec<T> {
     /**
      * Returns a codec that uses the serializer which {@code akka.actor.serialization-bindings} binds to the class of each
      * object. As in Akka Persistence, the serializer's id and manifest are stored too, so subtypes and migrations work. A
-     * request fails as {@code INVALID} if there is no binding.
+     * request fails as {@code INVALID} if there is no binding. Use it for values: a migration would change the bytes of a key.
      *
      * @param type the class, or a supertype of the classes, of the objects
      */
@@ -147,5 +147,34 @@ public final class Codec<T> {
         return cell instanceof CqlValue.Scalar scalar
                 ? Optional.of(decoder.apply(system, scalar.bytes().toArray()))
                 : Optional.empty();
+    }
+
+    /** Decodes a value that may later be passed to {@link Table#replace}, and records its bytes if its type may lack {@code equals}. */
+    Optional<T> decodeValue(ActorSystem<?> system, CqlValue cell) {
+        var decoded = decode(system, cell);
+        decoded.filter(value -> !(value instanceof String || value instanceof Long || value instanceof byte[]))
+                .ifPresent(value -> DecodedValues.add(
+                        value, ((CqlValue.Scalar) cell).bytes().toArray()));
+        return decoded;
+    }
+
+    /**
+     * Returns whether a stored cell holds the expected value, although its bytes differ from the encoding of that value.
+     * The application's {@code equals} decides only where bytes cannot, because it may compare nothing but an id.
+     */
+    boolean isSameValue(ActorSystem<?> system, CqlValue.Scalar stored, T expected, CqlValue encodedExpected) {
+        T current = decode(system, stored).orElseThrow();
+        T wanted = decode(system, encodedExpected).orElseThrow(); // a copy that the caller cannot have modified
+        var currentNow = encode(system, current);
+        var wantedNow = encode(system, wanted);
+        if (currentNow.equals(encodedExpected) || currentNow.equals(wantedNow)) {
+            return true;
+        }
+        boolean variesPerCall =
+                !currentNow.equals(encode(system, decode(system, stored).orElseThrow()));
+        boolean isRepeatable = !variesPerCall && wantedNow.equals(encodedExpected);
+        return (variesPerCall && Objects.deepEquals(current, wanted))
+                || (!isRepeatable
+                        && DecodedValues.wasDecodedFrom(expected, stored.bytes().toArray()));
     }
 }

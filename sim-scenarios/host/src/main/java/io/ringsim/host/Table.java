@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,12 +37,15 @@ import java.util.function.Supplier;
  * supersede later writes of other members for as long as its clock was ahead.
  *
  * <p>If the coordinating host is lost, a request is repeated on another one. It is also repeated twice if the replicas are
- * unavailable or time out. Conditional writes are never repeated.
+ * unavailable or time out. A conditional write is never repeated after such a failure.
  *
  * @param <K> the type of the keys, whose encoding has 1 to 65,535 bytes
  * @param <V> the type of the values, whose encoding has less than 16 MiB, or 7 MiB in a conditional write
  */
 public final class Table<K, V> {
+    /** The limit on the transactions of one {@link #replace}, of which only concurrent writes cause more than two. */
+    private static final int REPLACE_ATTEMPTS_MAX = 10;
+
     /**
      * The settings of one view of the table.
      *
@@ -137,27 +141,53 @@ public final class Table<K, V> {
      * @return whether the value was inserted. After a {@code TIMEOUT}, that is unknown
      */
     public CompletionStage<Boolean> putIfAbsent(K key, V value) {
-        return putIf(key, CqlValue.Null::new, value);
+        return request(Action.PUT_IF, options.level(), () -> encodePutIf(key, new CqlValue.Null(), value))
+                .thenApply(page -> firstValue(page, Boolean.class));
     }
 
     /**
      * Replaces a value if it is the expected one, as a lightweight transaction. It needs a quorum of replicas at any level.
      *
+     * <p>A value that {@link #get} or {@link #scan} has returned, and that was not modified, matches until the key is written again,
+     * even if the codec would now encode it differently, as after a migration. Two values also match if the codec now gives them the same bytes.
+     * {@code equals}, or the content of an array, decides only if the codec gives one value other bytes on each call.
+     *
      * @param key the key, not null
-     * @param expected the current value, not null. Its encoded bytes are compared
+     * @param expected the current value, not null
      * @param value the new value, not null
      * @return whether the value was replaced. After a {@code TIMEOUT}, that is unknown
      */
     public CompletionStage<Boolean> replace(K key, V expected, V value) {
-        return putIf(key, () -> values.encode(system, expected), value);
+        return encode(() -> encodePutIf(key, values.encode(system, expected), value), options.level())
+                .thenCompose(bound -> replaceIf(
+                        bound,
+                        stored -> values.isSameValue(system, stored, expected, bound.get(2)),
+                        REPLACE_ATTEMPTS_MAX));
     }
 
-    private CompletionStage<Boolean> putIf(K key, Supplier<CqlValue> expected, V value) {
-        return request(
-                        Action.PUT_IF,
-                        options.level(),
-                        () -> List.of(values.encode(system, value), keys.encode(system, key), expected.get()))
-                .thenApply(page -> firstValue(page, Boolean.class));
+    private List<CqlValue> encodePutIf(K key, CqlValue expected, V value) {
+        return List.of(values.encode(system, value), keys.encode(system, key), expected);
+    }
+
+    /**
+     * Runs a transaction that compares bytes. If it finds the expected value in other bytes, runs another one that expects
+     * those. Only the last transaction can write, and its result is that of the call, so the call is linearizable.
+     */
+    private CompletionStage<Boolean> replaceIf(
+            List<CqlValue> bound, Predicate<CqlValue.Scalar> isExpected, int attempts) {
+        if (attempts == 0) {
+            throw new RingException(
+                    RingException.Kind.UNAVAILABLE,
+                    "concurrent writes keep storing the expected value in other bytes in " + name + "; try again");
+        }
+        return submit(Action.PUT_IF, bound, options.level(), ring.nextTimestamp())
+                .thenCompose(page -> {
+                    // The stored value follows [applied] if the condition failed and the row exists.
+                    var row = page.rows().get(0);
+                    return row.size() > 1 && row.get(1) instanceof CqlValue.Scalar stored && isExpected.test(stored)
+                            ? replaceIf(List.of(bound.get(0), bound.get(1), stored), isExpected, attempts - 1)
+                            : CompletableFuture.completedFuture(firstValue(page, Boolean.class));
+                });
     }
 
     private static <T> T firstValue(DirectSession.Page page, Class<T> type) {
@@ -178,7 +208,8 @@ public final class Table<K, V> {
      */
     public CompletionStage<Optional<V>> get(K key, ConsistencyLevel level) {
         return request(Action.GET, level, () -> List.of(keys.encode(system, key)))
-                .thenApply(page -> page.rows().stream().findFirst().flatMap(row -> values.decode(system, row.get(0))));
+                .thenApply(page ->
+                        page.rows().stream().findFirst().flatMap(row -> values.decodeValue(system, row.get(0))));
     }
 
     /** {@return the result of {@link #delete(Object, ConsistencyLevel)} at the default level} */
@@ -233,7 +264,7 @@ public final class Table<K, V> {
 
     /** Returns the entry of a row with a key and a value, or empty if the value is null. */
     private Optional<Map.Entry<K, V>> decodeEntry(List<CqlValue> row) {
-        return values.decode(system, row.get(1))
+        return values.decodeValue(system, row.get(1))
                 .map(value -> Map.entry(keys.decode(system, row.get(0)).orElseThrow(), value));
     }
 

@@ -4,6 +4,7 @@ import static io.ringsim.client.ConsistencyLevel.ALL;
 import static io.ringsim.client.ConsistencyLevel.ONE;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static io.ringsim.host.Members.orders;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -12,11 +13,16 @@ import akka.actor.typed.ActorSystem;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.RingException.Kind;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +90,129 @@ class TableTest {
         assertThat(members.await(orders.replace("key", "milk", "rum"))).isFalse();
         assertThat(members.await(orders.replace("key", "tea", ""))).isTrue();
         assertThat(members.await(orders.putIfAbsent("key", "milk"))).isFalse();
+    }
+
+    /** A mutable value without {@code equals}. */
+    private static final class Note {
+        String text;
+
+        Note(String text) {
+            this.text = text;
+        }
+    }
+
+    /** A value whose {@code equals} compares only a part of it, as that of an entity with an id does. */
+    private record Account(char id, String balance) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Account account && account.id == id;
+        }
+
+        @Override
+        public int hashCode() {
+            return id;
+        }
+    }
+
+    /** Returns a table whose codec writes a header before the text of a value, and ignores the header when it reads. */
+    private <V> Table<String, V> withHeader(LongSupplier header, Function<V, String> print, Function<String, V> parse) {
+        return ring.table(
+                "shop.orders",
+                Codec.utf8(),
+                Codec.of(
+                        value -> (header.getAsLong() + ":" + print.apply(value)).getBytes(UTF_8),
+                        bytes -> parse.apply(new String(bytes, UTF_8).split(":", 2)[1])));
+    }
+
+    private Table<String, Note> notes(LongSupplier header) {
+        return withHeader(header, note -> note.text, Note::new);
+    }
+
+    private <V> void assertReplacesOnlyTheCurrentValue(
+            LongSupplier header, Function<V, String> print, Function<String, V> parse) {
+        var table = withHeader(header, print, parse);
+        members.await(orders.put("key", "0:tea"));
+        V tea = members.await(table.get("key")).orElseThrow();
+
+        assertThat(members.await(table.replace("key", parse.apply("rum"), parse.apply("gin"))))
+                .isFalse();
+        assertThat(members.await(table.replace("absent", tea, parse.apply("gin"))))
+                .isFalse();
+        assertThat(members.await(table.replace("key", tea, parse.apply("milk"))))
+                .isTrue();
+        assertThat(members.await(table.replace("key", tea, parse.apply("gin")))).isFalse();
+        V milk = members.all(table.scan(), system).get(0).getValue();
+        assertThat(members.await(table.replace("key", milk, parse.apply("water"))))
+                .isTrue();
+        assertThat(members.await(table.get("key")).map(print)).contains("water");
+    }
+
+    @Test
+    void aValueThatWasReadIsReplacedHoweverTheCodecEncodesItNow() {
+        record Wrapped(List<byte[]> arrays) {}
+        LongSupplier newVersion = () -> 2;
+        LongSupplier salt = new AtomicLong()::incrementAndGet;
+        LongSupplier time = members.simulation.clock()::timestampMicros;
+
+        for (var header : List.of(newVersion, salt, time)) {
+            assertReplacesOnlyTheCurrentValue(header, text -> text, text -> text);
+            assertReplacesOnlyTheCurrentValue(header, note -> note.text, Note::new);
+            assertReplacesOnlyTheCurrentValue(header, bytes -> new String(bytes, UTF_8), text -> text.getBytes(UTF_8));
+            assertReplacesOnlyTheCurrentValue(
+                    header,
+                    wrapped -> new String(wrapped.arrays().get(0), UTF_8),
+                    text -> new Wrapped(List.of(text.getBytes(UTF_8))));
+        }
+    }
+
+    @Test
+    void aValueThatWasNotReadMatchesByItsPresentEncoding() {
+        members.await(orders.put("key", "1:tea"));
+
+        assertThat(members.await(notes(() -> 2).replace("key", new Note("tea"), new Note("milk"))))
+                .isTrue();
+    }
+
+    @Test
+    void aStaleOrModifiedValueDoesNotMatch() {
+        var accounts = withHeader(() -> 2, Account::balance, balance -> new Account('a', balance));
+        members.await(orders.put("key", "1:10"));
+        var stale = members.await(accounts.get("key")).orElseThrow();
+        members.await(orders.put("key", "1:20"));
+        var modified = members.await(notes(() -> 2).get("key")).orElseThrow();
+        modified.text = "30";
+
+        assertThat(members.await(accounts.replace("key", stale, new Account('a', "11"))))
+                .isFalse();
+        assertThat(members.await(notes(() -> 2).replace("key", modified, new Note("31"))))
+                .isFalse();
+        assertThat(members.await(orders.get("key"))).contains("1:20");
+    }
+
+    @Test
+    void onlyOneOfSeveralConcurrentReplacementsOfAnOldEncodingSucceeds() {
+        var notes = notes(() -> 2);
+        members.await(orders.put("key", "1:tea"));
+        var tea = members.await(notes.get("key")).orElseThrow();
+
+        var results = Stream.of("0", "1", "2").map(text -> notes.replace("key", tea, new Note(text))).toList().stream()
+                .map(members::await)
+                .toList();
+
+        assertThat(results).containsOnlyOnce(true);
+        assertThat(members.await(orders.get("key"))).contains("2:" + results.indexOf(true));
+    }
+
+    @Test
+    void aReplacementEndsIfOtherWritersKeepChangingTheEncoding() {
+        var version = new AtomicLong(2);
+        var rewriting = withHeader(() -> 1, text -> text, text -> {
+            orders.withoutReadBeforeWrite().put("key", version.incrementAndGet() + ":tea");
+            return text;
+        });
+        members.await(orders.put("key", "2:tea"));
+
+        members.assertFails(rewriting.replace("key", "tea", "milk"), Kind.UNAVAILABLE, "in other bytes in shop.orders");
     }
 
     @Tag("full")
