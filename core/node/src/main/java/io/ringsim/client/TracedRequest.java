@@ -25,8 +25,11 @@ public record TracedRequest(
         List<TraceStep> steps) {
     private static final int MAX_TEXT_LENGTH = 2_000;
 
-    /** A parameter that the client sent with the request. */
+    /** A parameter that the client sent with the request, or the {@link #OWNER}. */
     public record Parameter(String name, String value) {
+        /** The name of the parameter that identifies the client's role. Hosts of all releases store and relay it. */
+        public static final String OWNER = "owner";
+
         public Parameter {
             value = truncate(value);
         }

@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -59,6 +60,33 @@ class RolesTest {
 
     private static List<String> names(CqlSession session, String statement) {
         return session.execute(statement).map(row -> row.getString(0)).all();
+    }
+
+    @Test
+    void aRoleWithoutPermissionsFetchesItsOwnTraceFromEveryNode(CqlSession admin) {
+        admin.execute("CREATE ROLE tracer WITH HASHED PASSWORD = '" + HASH + "' AND LOGIN = true");
+        var traced = SimpleStatement.newInstance("SELECT key FROM system.local").setTracing(true);
+        var ofAdmin = admin.execute(traced).getExecutionInfo();
+        assertThat(ofAdmin.getQueryTrace().getEvents()).isNotEmpty();
+
+        try (var tracer = logIn("tracer", "tea")) {
+            var own = tracer.execute(traced).getExecutionInfo();
+
+            assertThat(own.getQueryTrace().getEvents()).isNotEmpty();
+            var sessions = SimpleStatement.newInstance("SELECT session_id FROM system_traces.sessions");
+            for (var node : tracer.getMetadata().getNodes().values()) {
+                long end = System.nanoTime() + TIMEOUT.toNanos();
+                List<UUID> visible;
+                do { // a coordinator replicates its traces asynchronously
+                    visible = tracer.execute(sessions.setNode(node))
+                            .map(row -> row.getUuid(0))
+                            .all();
+                } while (visible.isEmpty() && System.nanoTime() < end);
+                assertThat(visible).containsExactly(own.getTracingId());
+            }
+        } finally {
+            admin.execute("DROP ROLE tracer");
+        }
     }
 
     @Test

@@ -97,7 +97,7 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
         return !condition.equals(Statement.Condition.NONE);
     }
 
-    /** Returns true for the tables that drivers and tools read, which need no permission. */
+    /** Returns true for the tables that drivers and tools read, which need no permission. Traces are filtered by role. */
     private static boolean isReadableByAll(AuthResource table) {
         return READABLE_KEYSPACES.contains(table.keyspace())
                 || (table.keyspace().equals("system") && READABLE_SYSTEM_TABLES.contains(table.name()));

@@ -137,7 +137,7 @@ public final class Roles {
     }
 
     /** Returns true if a role has a permission on a resource or its parents, itself or through its granted roles. */
-    boolean hasPermission(String role, Permission permission, AuthResource resource) {
+    public boolean hasPermission(String role, Permission permission, AuthResource resource) {
         var chain = resource.chain();
         if (SystemKeyspaceNames.ALL.contains(resource.keyspace())) {
             chain = chain.subList(0, chain.size() - 1); // ALL KEYSPACES excludes the system keyspaces

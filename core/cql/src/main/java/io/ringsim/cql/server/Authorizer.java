@@ -4,8 +4,12 @@ import io.ringsim.cql.ddl.RequiredPermission;
 import io.ringsim.cql.ddl.Roles;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.statement.Login;
+import io.ringsim.cql.statement.Prepared;
+import io.ringsim.cql.syntax.AuthResource;
 import io.ringsim.cql.syntax.Permission;
+import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Statement;
+import io.ringsim.data.TableId;
 import io.ringsim.schema.Schema;
 import java.util.List;
 import java.util.Optional;
@@ -84,5 +88,39 @@ final class Authorizer {
                 roles.check(login.user(), required.permission(), required.resource());
             }
         }
+    }
+
+    /**
+     * Restricts a SELECT on {@code system_traces} to the user's own traces, unless the user may read the whole table.
+     * Returns any other statement unchanged.
+     *
+     * <p>A trace has no owner if its coordinator requires no login or runs an earlier release. The client may fetch it
+     * from this node, so a query that names its session id finds it, but a scan does not.
+     */
+    Prepared restrictRows(Login login, Statement statement, Prepared prepared) {
+        if (!(prepared instanceof TraceSelect traces)
+                || mayReadAll(login, traces.tableId().orElseThrow())) {
+            return prepared;
+        }
+        var owner = Tracer.ownerParameter(login);
+        boolean namesSession = ((Statement.Select) statement).where().stream().anyMatch(Authorizer::isSessionId);
+        return traces.restrictTo(trace -> trace.parameters().stream()
+                .filter(parameter -> parameter.name().equals(owner.name()))
+                .findFirst()
+                .map(owner::equals)
+                .orElse(namesSession));
+    }
+
+    private boolean mayReadAll(Login login, TableId table) {
+        var resource = AuthResource.ofTable(table.keyspace(), table.table());
+        return filePermissions.isPresent()
+                ? filePermissions.get().isListed(login.user(), table.keyspace())
+                : roles().hasPermission(login.user(), Permission.SELECT, resource);
+    }
+
+    private static boolean isSessionId(Relation relation) {
+        return relation instanceof Relation.ColumnComparison restriction
+                && restriction.column().equals("session_id")
+                && restriction.comparison() == Relation.Comparison.EQUAL;
     }
 }

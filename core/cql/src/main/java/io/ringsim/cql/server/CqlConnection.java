@@ -297,6 +297,7 @@ final class CqlConnection {
                 ? tracer.executeTraced(
                         frame.message,
                         text,
+                        requests.login(),
                         trace -> execution.apply(Optional.of(trace), deadline).exceptionally(this::errorResponse))
                 : execution.apply(Optional.empty(), deadline));
     }

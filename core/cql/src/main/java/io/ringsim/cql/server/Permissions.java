@@ -9,7 +9,8 @@ import java.util.TreeMap;
 /**
  * Per-keyspace read and write permissions from {@code access.properties}, which replace grants. All users can read the
  * system keyspaces that drivers need, which excludes {@code system_auth} and {@code system_views}. Any
- * other keyspace is accessible only to the users listed for it.
+ * other keyspace is accessible only to the users listed for it. Only the users listed for {@code system_traces} see the
+ * traces of other users.
  *
  * @param byKeyspace the access level of each user, by keyspace name and then user name
  */
@@ -24,6 +25,10 @@ public record Permissions(SortedMap<String, SortedMap<String, Level>> byKeyspace
 
     public Permissions {
         byKeyspace = new TreeMap<>(byKeyspace);
+    }
+
+    boolean isListed(String user, String keyspace) {
+        return byKeyspace.getOrDefault(keyspace, new TreeMap<>()).containsKey(user);
     }
 
     /**

@@ -204,7 +204,9 @@ final class RequestExecutor {
             var bound = new BoundStatement(text, parsed, keyspace, prepared, executionOptions(options, values, budget));
             var batchKind =
                     parsed instanceof Statement.Batch batch ? Optional.of(batch.kind()) : Optional.<BatchKind>empty();
-            var firstStep = createFirstStep(() -> prepared.execute(bound.options()), trace);
+            var permitted = login.map(user -> authorizer.restrictRows(user, parsed, prepared))
+                    .orElse(prepared);
+            var firstStep = createFirstStep(() -> permitted.execute(bound.options()), trace);
             return runThroughInterceptor(List.of(bound), batchKind, bound.options(), firstStep, deadline)
                     .thenCompose(response -> applySideEffects(
                             parsed, response.withWarnings(guardrailWarnings(parsed, prepared, options))));

@@ -12,6 +12,7 @@ import io.ringsim.node.ClientCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * A SELECT on a {@code system_traces} table, which first fetches the traces from the node.
@@ -39,6 +40,14 @@ record TraceSelect(Prepared withoutTraces, BiFunction<List<TracedRequest>, State
     @Override
     public List<Integer> partitionKey() {
         return withoutTraces.partitionKey();
+    }
+
+    /** Returns this statement, restricted to the traces that pass a filter. */
+    TraceSelect restrictTo(Predicate<TracedRequest> isVisible) {
+        return new TraceSelect(
+                withoutTraces,
+                (traces, budget) ->
+                        withTraces.apply(traces.stream().filter(isVisible).toList(), budget));
     }
 
     @Override

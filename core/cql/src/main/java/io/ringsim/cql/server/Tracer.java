@@ -10,10 +10,12 @@ import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest.Parameter;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.statement.ConsistencyCodes;
+import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.syntax.CqlSecrets;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -37,15 +39,26 @@ final class Tracer {
      * before the response completes, so the client can query it immediately.
      *
      * @param text the CQL text of the statement; empty for a batch
+     * @param login the owner of the trace; empty for an anonymous client
      */
     CompletionStage<CqlResponse> executeTraced(
-            Message message, String text, Function<RequestTrace, CompletionStage<CqlResponse>> execution) {
+            Message message,
+            String text,
+            Optional<Login> login,
+            Function<RequestTrace, CompletionStage<CqlResponse>> execution) {
         var session = timestamps.timeUuid();
         var trace = processor.trace(session);
         return execution.apply(trace).thenApply(response -> {
-            processor.storeTrace(trace.finish(client, kindOf(message), parameters(message, text)));
+            var parameters = new ArrayList<>(parameters(message, text));
+            login.map(Tracer::ownerParameter).ifPresent(parameters::add);
+            processor.storeTrace(trace.finish(client, kindOf(message), parameters));
             return response.withTrace(session);
         });
+    }
+
+    /** Returns the parameter that marks a role's traces. The creation time distinguishes a later role of the same name. */
+    static Parameter ownerParameter(Login login) {
+        return new Parameter(Parameter.OWNER, login.roleCreated() + ":" + login.user());
     }
 
     private static String kindOf(Message message) {

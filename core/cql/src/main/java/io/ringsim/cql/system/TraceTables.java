@@ -41,6 +41,7 @@ final class TraceTables {
         row.put("duration", request.duration());
         var parameters = new TreeMap<String, String>();
         request.parameters().forEach(parameter -> parameters.put(parameter.name(), parameter.value()));
+        parameters.remove(TracedRequest.Parameter.OWNER);
         row.put("parameters", parameters);
         row.put("request", request.request());
         row.put("started_at", Bytes.ofLong(request.started() / 1_000));

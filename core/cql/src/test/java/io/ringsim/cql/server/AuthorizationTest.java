@@ -13,10 +13,14 @@ import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.result.Prepared;
 import com.datastax.oss.protocol.internal.response.result.Rows;
+import io.ringsim.client.TracedRequest;
+import io.ringsim.ring.NodeId;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -256,11 +260,113 @@ class AuthorizationTest {
         admin.askTraced(new Execute(((Prepared) admin.ask(new Prepare(create))).preparedQueryId, QueryOptions.DEFAULT));
 
         for (var table : List.of("sessions", "events")) {
-            assertThat(String.join("\n", guest.texts("SELECT JSON * FROM system_traces." + table)))
+            assertThat(String.join("\n", admin.texts("SELECT JSON * FROM system_traces." + table)))
                     .contains("CREATE ROLE a WITH *******")
                     .doesNotContain("hunter2", HASH);
         }
         assertThat(rows(admin, "DESCRIBE FULL SCHEMA WITH INTERNALS")).noneMatch(row -> row.contains(HASH));
+    }
+
+    private static void traceQueryFor(SimulatedConnection connection, String literal) {
+        connection.askTraced(new Query("SELECT * FROM system.local WHERE key = '" + literal + "'"));
+    }
+
+    private static String traces(SimulatedConnection connection, String tableAndCondition) {
+        return String.join("\n", connection.texts("SELECT JSON * FROM system_traces." + tableAndCondition));
+    }
+
+    @Test
+    void aRoleReadsOnlyItsOwnTracesUnlessItIsGrantedMore() {
+        admin.execute("GRANT SELECT ON ALL KEYSPACES TO guest", "CREATE ROLE support", "GRANT support TO guest");
+        traceQueryFor(admin, "of admin");
+        var adminsSession = admin.texts("SELECT toJson(session_id) FROM system_traces.sessions")
+                .get(0)
+                .replace("\"", "");
+        traceQueryFor(guest, "of guest");
+
+        for (var table : List.of("sessions", "events")) {
+            assertThat(traces(admin, table)).contains("of admin", "of guest");
+            assertThat(traces(guest, table)).contains("of guest").doesNotContain("of admin", "owner");
+            assertThat(traces(guest, table + " WHERE session_id = " + adminsSession))
+                    .isEmpty();
+            var prepared = (Prepared) admin.ask(new Prepare("SELECT JSON * FROM system_traces." + table));
+            var rows = (Rows) guest.ask(new Execute(prepared.preparedQueryId, QueryOptions.DEFAULT));
+            assertThat(SimulatedConnection.texts(rows)).isNotEmpty().noneMatch(row -> row.contains("of admin"));
+
+            admin.execute("GRANT SELECT ON system_traces." + table + " TO support");
+            assertThat(traces(guest, table)).contains("of admin", "of guest");
+        }
+        admin.execute("REVOKE support FROM guest");
+        assertThat(traces(guest, "sessions")).doesNotContain("of admin");
+        admin.execute("GRANT SELECT ON KEYSPACE system_traces TO guest");
+        assertThat(traces(guest, "sessions")).contains("of admin");
+    }
+
+    @Test
+    void tracesBelongToAllConnectionsOfARoleButNotToALaterRoleOfItsName() {
+        traceQueryFor(guest, "of guest");
+        assertThat(traces(new SimulatedConnection(admin, "guest", "tea"), "sessions"))
+                .contains("of guest");
+
+        admin.execute("DROP ROLE guest");
+
+        assertThat(traces(newUser("guest"), "sessions")).isEmpty();
+    }
+
+    @Test
+    void aTraceFromAHostOfAnEarlierReleaseIsFoundOnlyByItsSessionId() {
+        var session = "5b6962dd-3f90-1c93-8f61-eabfa4a803e2";
+        var query = List.of(new TracedRequest.Parameter("query", "of an old host"));
+        admin.storeTrace(new TracedRequest(session, new NodeId("n1"), "127.0.0.1", "request", query, 0, 1, List.of()));
+
+        assertThat(traces(guest, "sessions WHERE session_id = " + session)).contains("of an old host");
+        assertThat(traces(guest, "sessions")).isEmpty();
+        assertThat(traces(guest, "sessions WHERE duration = 1 ALLOW FILTERING")).isEmpty();
+        assertThat(traces(guest, "sessions WHERE session_id >= " + session + " ALLOW FILTERING"))
+                .isEmpty();
+    }
+
+    @Test
+    void withAccessPropertiesOnlyTheUsersListedForSystemTracesReadTheTracesOfOthers() {
+        var levels = new TreeMap<String, SortedMap<String, Permissions.Level>>();
+        levels.put("k", new TreeMap<>(Map.of("ann", Permissions.Level.FULL)));
+        levels.get("k").put("bob", Permissions.Level.READ);
+        levels.put("system_traces", new TreeMap<>(Map.of("ann", Permissions.Level.READ)));
+        var passwords = new TreeMap<>(Map.of("ann", "secret"));
+        passwords.put("bob", "secret");
+        var access = CqlAccessSettings.of(new Passwords(passwords)).withPermissions(new Permissions(levels));
+        try (var ann = new SimulatedConnection(Interceptor.NONE, access)) {
+            var bob = new SimulatedConnection(ann, "bob", "secret");
+            traceQueryFor(ann, "of ann");
+            traceQueryFor(bob, "of bob");
+
+            assertThat(traces(ann, "sessions")).contains("of ann", "of bob");
+            assertThat(traces(bob, "sessions")).contains("of bob").doesNotContain("of ann");
+        }
+    }
+
+    @Test
+    void noSystemTableShowsTheStatementsValuesOrHashesOfOtherRoles() {
+        newUser("private_role");
+        var insert = "INSERT INTO t (id, v) VALUES (1, 'private_value')";
+        admin.askTraced(new Query(insert));
+        admin.askTraced(new Prepare(insert));
+
+        var readable = new ArrayList<String>();
+        for (var schema : List.of("system_schema", "system_virtual_schema")) {
+            for (var table : rows(guest, "SELECT keyspace_name, table_name FROM " + schema + ".tables")) {
+                var select = "SELECT JSON * FROM " + table.replace(" ", ".\"") + "\"";
+                if (guest.ask(new Query(select)) instanceof Rows rows) {
+                    readable.add(table);
+                    assertThat(String.join("\n", SimulatedConnection.texts(rows)))
+                            .as(table)
+                            .doesNotContain("private_role", "private_value", HASH);
+                } else {
+                    assertDenied(select, "no SELECT permission");
+                }
+            }
+        }
+        assertThat(readable).contains("system local", "system_traces events", "system_virtual_schema tables");
     }
 
     @Test

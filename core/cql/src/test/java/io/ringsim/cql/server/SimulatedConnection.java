@@ -15,8 +15,10 @@ import com.datastax.oss.protocol.internal.request.Startup;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.result.Rows;
+import io.ringsim.client.TracedRequest;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.node.ClientCommand;
 import io.ringsim.node.SmallRing;
 import io.ringsim.runtime.Clock;
 import java.net.InetAddress;
@@ -59,6 +61,11 @@ public final class SimulatedConnection implements AutoCloseable {
 
     /** Connects as the first of the configured users, if there are any. Their passwords must not be hashed. */
     SimulatedConnection(Interceptor interceptor, Passwords passwords) {
+        this(interceptor, CqlAccessSettings.of(passwords));
+    }
+
+    SimulatedConnection(Interceptor interceptor, CqlAccessSettings access) {
+        var passwords = access.passwords();
         ring = new SmallRing(1, 1);
         ring.members(1);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 9042);
@@ -67,12 +74,12 @@ public final class SimulatedConnection implements AutoCloseable {
                 ring.system(),
                 ring.node("n1"),
                 facts,
-                CqlAccessSettings.of(passwords).serverInfo(List::of),
+                access.serverInfo(List::of),
                 CoordinatorSettings.defaults(),
                 ring.state("n1"));
         var moments = new TimestampGenerator(ring.system(), "n1");
         var cache = new PreparedCache();
-        var authorizer = new Authorizer(() -> node.state().schema(), CqlAccessSettings.of(passwords));
+        var authorizer = new Authorizer(() -> node.state().schema(), access);
         var authenticator = new CqlAuthenticator(
                 passwords,
                 () -> node.refresh().thenApply(state -> state.schema()),
@@ -119,6 +126,11 @@ public final class SimulatedConnection implements AutoCloseable {
     Message askTraced(Message request) {
         return ask(CODEC.encode(Frame.forRequest(VERSION, 1, true, Collections.emptyMap(), request))
                 .array());
+    }
+
+    /** Stores a trace, as if another node had coordinated its request. */
+    void storeTrace(TracedRequest trace) {
+        ring.node("n1").tell(new ClientCommand.StoreTrace(trace));
     }
 
     /** Executes statements that must succeed. */
