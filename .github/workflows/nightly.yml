@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [core, host, runs, simulator, commands, servers, determinism, verification, akka, examples, chaos, hosts, recipes, store, recorder, site]
+        part: [core, host, runs, simulator, commands, servers, upgrade, determinism, verification, akka, examples, chaos, hosts, recipes, store, recorder, site]
         java: [17, 25]
         exclude:
           - part: recorder # Cassandra 5.0 does not run on JDK 25
@@ -27,6 +27,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0 # the part upgrade builds an earlier commit
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

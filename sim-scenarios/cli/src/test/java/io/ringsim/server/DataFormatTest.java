@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.cli.StoredFixtures;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.disk.DataFormat;
@@ -19,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,8 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(HostLogs.class)
 class DataFormatTest {
-    private static final Path FIXTURES =
-            Path.of(System.getProperty("ringsim.root"), "sim-scenarios/cli/src/test/resources/data-formats");
     private static final String PASSWORD = "only-for-this-test";
 
     @TempDir
@@ -57,14 +55,14 @@ class DataFormatTest {
     @MethodSource("versions")
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a host that cannot start keeps trying
     void aHostServesTheDataDirectoryOfEveryVersion(int version) throws IOException {
-        var fixture = FIXTURES.resolve("version-" + version + ".zip");
+        var fixture = StoredFixtures.DIRECTORY.resolve("version-" + version + ".zip");
         if (version == DataFormat.VERSION
                 && version > 1
                 && !Files.exists(fixture)
                 && System.getProperty("ringsim.golden", "").equals("write")) {
             writeFixture(fixture);
         }
-        unzip(fixture, folder.resolve("data"));
+        StoredFixtures.unzip(fixture.getFileName().toString(), folder.resolve("data"));
         assertThat(folder.resolve("data").resolve(DataFormat.FILE)).content().isEqualTo(version + "\n");
 
         try (var host = start("data");
@@ -190,7 +188,7 @@ class DataFormatTest {
     }
 
     private static void zip(Path directory, Path archive) throws IOException {
-        Files.createDirectories(FIXTURES);
+        Files.createDirectories(StoredFixtures.DIRECTORY);
         try (var out = new ZipOutputStream(Files.newOutputStream(archive))) {
             for (var file : files(directory)) {
                 if (!file.endsWith("lock") && !file.resolveSibling("").endsWith(Reserve.DIRECTORY)) {
@@ -198,16 +196,6 @@ class DataFormatTest {
                             new ZipEntry(directory.relativize(file).toString().replace('\\', '/')));
                     Files.copy(file, out);
                 }
-            }
-        }
-    }
-
-    private static void unzip(Path archive, Path directory) throws IOException {
-        try (var in = new ZipInputStream(Files.newInputStream(archive))) {
-            for (var entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                var file = directory.resolve(entry.getName());
-                Files.createDirectories(file.getParent());
-                Files.copy(in, file);
             }
         }
     }

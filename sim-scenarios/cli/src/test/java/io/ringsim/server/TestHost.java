@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class TestHost {
     private final String name;
     private final TestLan.Place place;
     private final List<String> options = new ArrayList<>(TestHosts.OPTIONS);
-    private String firstOnClassPath = "";
+    private UnaryOperator<String> classPath = UnaryOperator.identity();
     private int lives;
     private @Nullable ChildProcess process;
 
@@ -125,8 +126,8 @@ final class TestHost {
     private void launch(Class<?> main, String... arguments) throws IOException {
         var command = new ArrayList<>(place.command());
         command.addAll(ChildProcess.java(options, main, arguments));
-        int classPath = command.indexOf("-cp") + 1;
-        command.set(classPath, firstOnClassPath + command.get(classPath));
+        int index = command.indexOf("-cp") + 1;
+        command.set(index, classPath.apply(command.get(index)));
         var builder = new ProcessBuilder(command)
                 .redirectOutput(replies().toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(
@@ -150,7 +151,13 @@ final class TestHost {
 
     /** Makes the processes that are started later prefer the classes in a directory, or those of this build if it is empty. */
     void useClasses(Optional<Path> directory) {
-        firstOnClassPath = directory.map(path -> path + File.pathSeparator).orElse("");
+        var first = directory.map(path -> path + File.pathSeparator).orElse("");
+        classPath = own -> first + own;
+    }
+
+    /** Makes the processes that are started later run the jar of another build, without any class of this one. */
+    void useOnly(Path jar) {
+        classPath = own -> jar.toString();
     }
 
     private ChildProcess running() {

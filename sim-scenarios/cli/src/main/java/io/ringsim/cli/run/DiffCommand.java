@@ -49,6 +49,6 @@ public final class DiffCommand implements Callable<Integer> {
         if (diff.first().isEmpty()) {
             return ExitCode.OK;
         }
-        return diff.isReplay() ? ExitCode.NOT_DETERMINISTIC : ExitCode.FAILED;
+        return diff.isReplay() ? Replays.reportDifference(shell, firstRun) : ExitCode.FAILED;
     }
 }

@@ -119,13 +119,11 @@ public final class ExplainCommand implements Callable<Integer> {
             return ExitCode.INTERRUPTED;
         }
         RunResult replay = replayed.get();
-        if (!replay.traceHash().equals(stored.result().traceHash())) {
-            shell.printErr(KeyExplanations.describeDifference(stored.result(), replay)
-                    + " If another version of RingSim stored it, run it again: " + stored.replayCommand());
-            return ExitCode.NOT_DETERMINISTIC;
+        int exitCode = Replays.verify(shell, stored, replay);
+        if (exitCode == ExitCode.OK) {
+            print.accept(replay);
         }
-        print.accept(replay);
-        return ExitCode.OK;
+        return exitCode;
     }
 
     /** Returns the value of an option, or an empty string if the option is absent. */

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The command writes no files. It stops at the first event that differs and prints it. A difference is expected if the run was stored"
-                    + " by another version of RingSim. With the same version it is a bug; please report it.",
+                    + " by another build of RingSim, even of the same version. With the same build it is a bug; please report it.",
             "",
             "Exit codes: 0 all events are byte-for-byte identical; 4 the runs differ.",
             "",
@@ -64,7 +64,9 @@ public final class ReplayCommand implements Callable<Integer> {
                 shell.printErr("The messages between actors differ: the trace hash was "
                         + stored.result().traceHash() + " and is now " + result.traceHash() + ".");
             }
-            return replay.diff().first().isEmpty() && !hasDifferentMessages ? ExitCode.OK : ExitCode.NOT_DETERMINISTIC;
+            return replay.diff().first().isEmpty() && !hasDifferentMessages
+                    ? ExitCode.OK
+                    : Replays.reportDifference(shell, stored);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
@@ -8,7 +9,6 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
-import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,21 +35,30 @@ final class Replays {
     }
 
     /**
-     * Blocks until the replay has ended, and warns if it differs from the stored run.
+     * Blocks until the replay has ended, and prints an error if it differs from the stored run.
      *
-     * @param run the run folder, as the user wrote it
-     * @return false if the user interrupted the replay
+     * @return the exit code; unless it is 0, the view has not seen the stored run, and must not be printed
      */
-    static boolean observe(Shell shell, String run, StoredRun stored, Scenario scenario, RunListener view) {
-        var replay = run(shell, ProgressStyle.auto(shell.terminal()), stored, scenario, view);
-        if (replay.isEmpty()) {
-            return false;
+    static int observe(Shell shell, StoredRun stored, Scenario scenario, RunListener view) {
+        return run(shell, ProgressStyle.auto(shell.terminal()), stored, scenario, view)
+                .map(replay -> stored.isPartial() ? ExitCode.OK : verify(shell, stored, replay))
+                .orElse(ExitCode.INTERRUPTED);
+    }
+
+    /** Returns the exit code of a replay, and prints an error if it differs from the stored run. */
+    static int verify(Shell shell, StoredRun stored, RunResult replay) {
+        if (replay.traceHash().equals(stored.result().traceHash())) {
+            return ExitCode.OK;
         }
-        if (!stored.isPartial()
-                && !replay.get().traceHash().equals(stored.result().traceHash())) {
-            shell.printErr("This output is from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + ShellWord.quote(run) + StoredRun.pluginOptions());
-        }
-        return true;
+        shell.printErr(KeyExplanations.describeDifference(stored.result(), replay));
+        return reportDifference(shell, stored);
+    }
+
+    /** Prints why the same scenario and seed can give another run, and returns the exit code. */
+    static int reportDifference(Shell shell, StoredRun stored) {
+        shell.printErr(
+                "A seed repeats a run only with the same build of RingSim, and builds can share a version number."
+                        + " Use the build that stored the run, or run it again: " + stored.replayCommand());
+        return ExitCode.NOT_DETERMINISTIC;
     }
 }

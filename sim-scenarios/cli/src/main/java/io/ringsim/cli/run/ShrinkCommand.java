@@ -88,7 +88,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             if (shrunk.isEmpty()) {
                 shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay "
                         + ShellWord.quote(run) + StoredRun.pluginOptions());
-                return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.NOT_DETERMINISTIC;
+                return interrupt.isRequested() ? ExitCode.INTERRUPTED : Replays.reportDifference(shell, stored);
             }
             saveAndPrint(original, shrunk.get(), target);
             return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;

@@ -49,8 +49,9 @@ final class StartupTrace implements RunListener, RingObserver {
         var scenario = ScenarioFiles.read(stored);
 
         var trace = new StartupTrace();
-        if (!Replays.observe(shell, runFolder, stored, scenario, trace)) {
-            return ExitCode.INTERRUPTED;
+        int exitCode = Replays.observe(shell, stored, scenario, trace);
+        if (exitCode != ExitCode.OK) {
+            return exitCode;
         }
         var nodeNames = new TreeSet<String>();
         trace.latestStarts.keySet().forEach(node -> nodeNames.add(node.value()));

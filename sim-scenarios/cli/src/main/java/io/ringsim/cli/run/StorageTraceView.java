@@ -28,8 +28,9 @@ record StorageTraceView(Shell shell, Format format, String run) {
         var scenario = ScenarioFiles.read(stored);
         var trace = new StorageTrace(
                 names.stream().map(name -> requireNode(name, scenario, stored)).toList(), until, maxEvents);
-        if (!Replays.observe(shell, run, stored, scenario, trace)) {
-            return ExitCode.INTERRUPTED;
+        int exitCode = Replays.observe(shell, stored, scenario, trace);
+        if (exitCode != ExitCode.OK) {
+            return exitCode;
         }
         var entries = trace.entries();
         record Document(String schema, List<StorageTrace.Entry> events) {}

@@ -80,8 +80,9 @@ public final class StoredRunStatus implements RunListener, RingObserver {
         }
         // The replay of an interrupted run continues beyond the stored end.
         var status = new StoredRunStatus(page, node, stored.isPartial() ? Optional.of(time.orElse(end)) : time);
-        if (!Replays.observe(shell, run, stored, scenario, status)) {
-            return ExitCode.INTERRUPTED;
+        int exitCode = Replays.observe(shell, stored, scenario, status);
+        if (exitCode != ExitCode.OK) {
+            return exitCode;
         }
         var view = status.capturedView.get();
         shell.out().print(format == Format.TEXT ? page.text(view.ring()) : page.json(view.ring()));

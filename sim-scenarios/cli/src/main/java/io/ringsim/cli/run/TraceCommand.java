@@ -47,6 +47,8 @@ import picocli.CommandLine.Spec;
                     + " are listed first, with their names and outcomes. Write timestamps and ballots are shown as the time since the start of the run."
                     + " A session is grouped by phase, with the state changes of both ends.",
             "",
+            "Exits with 4, and shows nothing, if the replay differs from the stored run.",
+            "",
             "Examples:",
             "  ringsim run bootstrap && ringsim trace out/latest n7",
             "  ringsim trace out/latest n7 --startup",
@@ -167,8 +169,9 @@ public final class TraceCommand implements Callable<Integer> {
                 scenario,
                 stored.result(),
                 new MessageTrace.Query(subjects, end, maxMessages, includesAll, isFull, showsRound, showsPackets));
-        if (!Replays.observe(shell, runFolder, stored, scenario, trace)) {
-            return ExitCode.INTERRUPTED;
+        int exitCode = Replays.observe(shell, stored, scenario, trace);
+        if (exitCode != ExitCode.OK) {
+            return exitCode;
         }
         var messages = trace.rows();
         if (diagramFile.isEmpty()) {
