@@ -2,7 +2,6 @@ package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.MetricChange.Verdict;
-import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ public final class Baseline {
             comparison.notes().computeIfAbsent(note, any -> new ArrayList<>()).add(result.name());
         }
 
-        if (result.outcome() == Status.PASSED && !old.failures().isEmpty()) {
+        if (result.hasPassedChecks() && !old.failures().isEmpty()) {
             comparison.fixed().add(result.name());
         }
         if (!old.seeds().equals(result.seeds())) {
@@ -157,7 +156,7 @@ public final class Baseline {
      * passed, because a failed run may have ended early.
      */
     private double tolerance(ScenarioResult old, ScenarioResult result, Metric metric) {
-        boolean isComparable = old.outcome() == Status.PASSED && result.outcome() == Status.PASSED;
+        boolean isComparable = old.hasPassedChecks() && result.hasPassedChecks();
         return isComparable ? tolerances.percentFor(metric) : Double.POSITIVE_INFINITY;
     }
 

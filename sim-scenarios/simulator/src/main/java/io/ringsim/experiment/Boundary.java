@@ -102,7 +102,7 @@ public final class Boundary {
         boolean hasCriterion = table.rows.stream()
                 .anyMatch(row -> !row.bounds().isEmpty() || !row.failures().isEmpty());
         boolean isDecided =
-                table.rows.stream().allMatch(row -> row.outcome() == Status.PASSED || row.outcome() == Status.FAILED);
+                table.rows.stream().allMatch(row -> row.hasPassedChecks() || row.outcome() == Status.FAILED);
         return !table.suite.isSuite() && hasCriterion && isDecided;
     }
 

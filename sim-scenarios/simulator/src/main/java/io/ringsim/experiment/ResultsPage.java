@@ -255,11 +255,11 @@ public final class ResultsPage {
         String warnings = row.warnings().isEmpty()
                 ? ""
                 : ", " + Amounts.count(row.warnings().size(), "warning");
-        return (suite.status(row) == Status.REGRESSED ? "regressed" : row.formatOutcomes()) + warnings;
+        return row.formatOutcomes() + warnings;
     }
 
-    private boolean hasPassed(ScenarioResult row) {
-        return suite.status(row) == Status.PASSED;
+    private static boolean hasPassed(ScenarioResult row) {
+        return row.outcome() == Status.PASSED;
     }
 
     private static String style(boolean passed, List<Warning> warnings) {

@@ -13,6 +13,7 @@ import io.ringsim.metric.SampleMean;
 import io.ringsim.report.OperationLimits;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.sweep.FailureGroup;
 import io.ringsim.sweep.FailurePattern;
@@ -30,11 +31,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The summary of the runs of one variant of a scenario.
  *
  * @param name the scenario's name, followed by the varied values
+ * @param outcome the worst outcome of the runs; {@link Status#REGRESSED} only in a {@link SuiteResult} with a baseline
  * @param seeds the requested seeds, as {@code A..B}
  * @param runs the number of runs that were requested
  * @param notRun how many of those were not started, or were interrupted
@@ -49,6 +52,8 @@ import java.util.stream.Stream;
  * @param limitedBy the bottleneck of the slowest operation in the first run
  * @param bounds the limits that the scenario's expectations set on metrics
  */
+@Value.Builder
+@CopyStyle
 public record ScenarioResult(
         String name,
         String file,
@@ -70,7 +75,8 @@ public record ScenarioResult(
         List<MetricSample> samples,
         List<MetricSample> operations,
         Optional<String> limitedBy,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Bound> bounds) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Bound> bounds)
+        implements WithScenarioResult {
     /** The number of runs of one command whose values are stored. It bounds the heap and the size of the files. */
     private static final int STORED_RUNS = 2_000;
 
@@ -303,6 +309,21 @@ public record ScenarioResult(
                 .map(bound -> bound.title() + ": " + failure.get().message());
     }
 
+    /** Returns whether all runs have ended and passed their checks, regardless of a baseline. */
+    boolean hasPassedChecks() {
+        return failures.isEmpty() && notRun == 0;
+    }
+
+    /** Returns this result with the outcome that a comparison gives it, which replaces that of an earlier comparison. */
+    ScenarioResult withRegression(boolean hasRegressed) {
+        return withOutcome(hasRegressed && hasPassedChecks() ? Status.REGRESSED : worstOutcome(failures, notRun));
+    }
+
+    /** Returns whether all runs have passed their checks, but a metric is worse than in the baseline. */
+    public boolean hasRegressed() {
+        return outcome == Status.REGRESSED;
+    }
+
     List<Long> failedSeeds() {
         return failures.stream()
                 .flatMap(failure -> failure.seeds().stream())
@@ -323,7 +344,10 @@ public record ScenarioResult(
     static String formatOutcomes(List<ScenarioResult> results) {
         var counts = new LinkedHashMap<String, Long>();
         for (var result : results) {
-            counts.merge("passed", result.finishedRuns() - result.failedSeeds().size(), Long::sum);
+            counts.merge(
+                    result.hasRegressed() ? "regressed" : "passed",
+                    result.finishedRuns() - result.failedSeeds().size(),
+                    Long::sum);
             result.failures.forEach(failure -> counts.merge(
                     RunJson.lowerCaseName(failure.outcome()),
                     (long) failure.seeds().size(),
@@ -347,6 +371,9 @@ public record ScenarioResult(
             if (failure.seeds().contains(seed)) {
                 return failure.outcome();
             }
+        }
+        if (hasRegressed()) {
+            return outcome;
         }
         return notRun == 0 || storedSeeds.contains(seed) ? Status.PASSED : Status.INCOMPLETE;
     }

@@ -3,7 +3,6 @@ package io.ringsim.experiment;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.Json;
 import io.ringsim.report.JunitXml;
@@ -84,7 +83,7 @@ public final class SuiteFiles {
         }
         if (!suite.regressions(scenario).isEmpty()) {
             // A run that did not pass already counts as a failure.
-            String tag = suite.status(scenario) == Status.REGRESSED ? "failure" : "system-out";
+            String tag = scenario.hasRegressed() ? "failure" : "system-out";
             cases.add(testcase(name, "baseline", tag, "regressed: " + String.join("; ", suite.regressions(scenario))));
         }
         return JunitXml.group("testsuite", name, cases);
@@ -117,10 +116,11 @@ public final class SuiteFiles {
         table.shownMetrics.forEach(metric -> text.append(escapeMarkdown(table.title(metric)) + " | "));
         text.append(
                 "Limited by | Wall time |\n|---|---|---|" + "--:|".repeat(table.shownMetrics.size()) + "---|--:|\n");
-        var worstFirst =
-                table.rows.stream().sorted(Comparator.comparing(suite::status)).toList();
+        var worstFirst = table.rows.stream()
+                .sorted(Comparator.comparing(ScenarioResult::outcome))
+                .toList();
         for (var row : worstFirst) {
-            text.append("| " + RunJson.lowerCaseName(suite.status(row)) + " | " + escapeMarkdown(row.name()) + " | "
+            text.append("| " + RunJson.lowerCaseName(row.outcome()) + " | " + escapeMarkdown(row.name()) + " | "
                     + row.formatOutcomes() + " | ");
             table.shownMetrics.forEach(metric -> text.append(row.format(metric) + " | "));
             text.append(

@@ -12,6 +12,7 @@ import io.ringsim.verdict.WarningKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +38,12 @@ public record SuiteResult(
 
     public static SuiteResult of(
             List<ScenarioResult> scenarios, List<Warning> warnings, boolean interrupted, Optional<Baseline> baseline) {
-        return new SuiteResult(
-                SCHEMA, interrupted, scenarios, warnings, baseline.map(earlier -> earlier.compare(scenarios)));
+        var comparison = baseline.map(earlier -> earlier.compare(scenarios));
+        var regressions = comparison.map(Baseline.Comparison::regressions).orElse(Collections.emptyMap());
+        var compared = scenarios.stream()
+                .map(scenario -> scenario.withRegression(regressions.containsKey(scenario.name())))
+                .toList();
+        return new SuiteResult(SCHEMA, interrupted, compared, warnings, comparison);
     }
 
     /**
@@ -66,13 +71,6 @@ public record SuiteResult(
         return baseline.filter(changes -> !changes.regressions().isEmpty()).isPresent();
     }
 
-    /** Returns the outcome of one of the scenarios, given the baseline. */
-    public Status status(ScenarioResult scenario) {
-        boolean hasRegressed =
-                scenario.outcome() == Status.PASSED && !regressions(scenario).isEmpty();
-        return hasRegressed ? Status.REGRESSED : scenario.outcome();
-    }
-
     List<String> regressions(ScenarioResult scenario) {
         return baseline.map(changes -> changes.regressions().get(scenario.name()))
                 .orElse(List.of());
@@ -84,7 +82,9 @@ public record SuiteResult(
     }
 
     List<ScenarioResult> scenariosWorstFirst() {
-        return scenarios.stream().sorted(Comparator.comparing(this::status)).toList();
+        return scenarios.stream()
+                .sorted(Comparator.comparing(ScenarioResult::outcome))
+                .toList();
     }
 
     /** Returns the failures and regressions, the worst scenario first. */
@@ -179,7 +179,8 @@ public record SuiteResult(
     public String totals() {
         long runs = scenarios.stream().mapToLong(ScenarioResult::finishedRuns).sum();
         var counts = new LinkedHashMap<String, Long>();
-        scenariosWorstFirst().forEach(scenario -> counts.merge(RunJson.lowerCaseName(status(scenario)), 1L, Long::sum));
+        scenariosWorstFirst()
+                .forEach(scenario -> counts.merge(RunJson.lowerCaseName(scenario.outcome()), 1L, Long::sum));
         return (interrupted ? "Interrupted. " : "") + Amounts.count(scenarios.size(), "scenario") + ": "
                 + ScenarioResult.formatCounts(counts) + " (" + Amounts.count(runs, "run") + ")";
     }
@@ -201,13 +202,13 @@ public record SuiteResult(
 
     /** Returns whether all runs have ended and passed, and no scenario has regressed. */
     public boolean hasPassed() {
-        return !interrupted && scenarios.stream().allMatch(scenario -> status(scenario) == Status.PASSED);
+        return !interrupted && scenarios.stream().allMatch(scenario -> scenario.outcome() == Status.PASSED);
     }
 
     /** Returns whether each file has a variant that has passed with all its seeds. */
     public boolean hasPassInEachFile() {
         var filesWithPass = scenarios.stream()
-                .filter(scenario -> scenario.outcome() == Status.PASSED)
+                .filter(ScenarioResult::hasPassedChecks)
                 .map(ScenarioResult::file)
                 .toList();
         return scenarios.stream().allMatch(scenario -> filesWithPass.contains(scenario.file()));

@@ -326,6 +326,7 @@ public sealed interface RunEvent {
      * percentiles of several events, add their {@link #latencyCounts}.
      *
      * @param millis the length of the interval, which ends at {@code at}; five seconds at first, and of any length in a long run
+     * @param unchecked the declared requests that may have failed or succeeded, because the network can time them out
      * @param longestMs the latency of the slowest request, successful or not, in milliseconds; 0 for declared traffic
      * @param errors {@code KIND:COUNT} for each kind of error
      * @param latencies a histogram: {@code MICROS:COUNT} for each bucket that is not empty, by ascending upper bound;
@@ -339,6 +340,7 @@ public sealed interface RunEvent {
             String level,
             long succeeded,
             long failed,
+            long unchecked,
             long longestMs,
             List<String> errors,
             List<String> latencies)
@@ -348,18 +350,24 @@ public sealed interface RunEvent {
             latencies = List.copyOf(latencies);
         }
 
-        /** Returns one event for each consistency level among the requests of one workload. */
-        public static List<RequestsCounted> of(Duration at, Duration interval, List<MeasuredRequest> requests) {
+        /**
+         * Returns one event for each consistency level among the requests of one workload.
+         *
+         * @param unchecked 0 unless the requests are the declared traffic of a table, which has one level
+         */
+        public static List<RequestsCounted> of(
+                Duration at, Duration interval, List<MeasuredRequest> requests, long unchecked) {
             return requests.stream()
                     .collect(Collectors.groupingBy(MeasuredRequest::level, TreeMap::new, Collectors.toList()))
                     .values()
                     .stream()
-                    .map(levelRequests -> ofOneLevel(at, interval, levelRequests))
+                    .map(levelRequests -> ofOneLevel(at, interval, levelRequests, unchecked))
                     .toList();
         }
 
-        private static RequestsCounted ofOneLevel(Duration at, Duration interval, List<MeasuredRequest> requests) {
-            var stats = RequestStats.of(requests, request -> true);
+        private static RequestsCounted ofOneLevel(
+                Duration at, Duration interval, List<MeasuredRequest> requests, long unchecked) {
+            var stats = RequestStats.of(requests, request -> true, unchecked);
             return new RequestsCounted(
                     at,
                     Math.max(1, interval.toMillis()),
@@ -367,6 +375,7 @@ public sealed interface RunEvent {
                     requests.get(0).level().name(),
                     stats.succeeded(),
                     stats.failed(),
+                    stats.unchecked(),
                     stats.max().orElse(Duration.ZERO).toMillis(),
                     count(requests.stream().filter(request -> !request.isSuccess()), MeasuredRequest::error),
                     count(requests.stream().filter(MeasuredRequest::hasLatency), RequestsCounted::bucketOf));

@@ -331,7 +331,7 @@ public final class RunLog implements RingObserver {
 
     public void onEvent(Duration now, Clients.Event event) {
         if (event instanceof Clients.Counted counted) {
-            RunEvent.RequestsCounted.of(now, counted.interval(), counted.requests())
+            RunEvent.RequestsCounted.of(now, counted.interval(), counted.requests(), counted.unchecked())
                     .forEach(events);
         } else {
             hasNewEvents = true;

@@ -394,7 +394,9 @@ final class Scope {
         long successCount = stats().count() - stats().failed();
         return seconds(periods) > 0
                 ? unlessUnchecked(Reading.of(
-                        successCount / seconds(periods), "from " + Amounts.count(successCount, "successful request")))
+                        successCount / seconds(periods),
+                        (stats().unchecked() > 0 ? "from at most " : "from ")
+                                + Amounts.count(successCount, "successful request")))
                 : Reading.none("the clients did not run in the selected time");
     }
 

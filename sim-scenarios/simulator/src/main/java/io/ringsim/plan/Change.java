@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -203,12 +204,30 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
 
     /** Returns the change on a ring whose members have the given tokens, with another seed. */
     Change withTokensAndSeed(TokenRing ring, long seed) {
+        return withScenario(withMemberTokens(scenario, ring).withSeed(seed));
+    }
+
+    /** Returns the scenario with explicit tokens for the members, and for the bootstraps that are in progress. */
+    static Scenario withPresentTokens(Scenario base, TokenRing ring, Map<NodeId, List<Token>> joiners) {
+        var steps = new ArrayList<>(base.timeline());
+        steps.replaceAll(step ->
+                step.start().equals(BEGINNING) && step.action() instanceof OperatorAction.Bootstrap join
+                        ? step.with(new OperatorAction.Bootstrap(
+                                join.node(),
+                                join.location(),
+                                join.numTokens(),
+                                joiners.getOrDefault(join.node(), join.tokens()),
+                                join.streams()))
+                        : step);
+        return withMemberTokens(base, ring).withTimeline(steps);
+    }
+
+    private static Scenario withMemberTokens(Scenario scenario, TokenRing ring) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         ring.members().forEach(member -> tokens.put(member.node(), member.tokens()));
         UnaryOperator<RingSpec.Node> withRingTokens = node -> new RingSpec.Node(
                 node.node(), node.location(), node.numTokens(), tokens.getOrDefault(node.node(), node.tokens()));
-        return withScenario(scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), withRingTokens))
-                .withSeed(seed));
+        return scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), withRingTokens));
     }
 
     public Change withScenario(Scenario other) {

@@ -236,7 +236,8 @@ public record Forecast(
                 remedy);
     }
 
-    Forecast withFindings(List<Rehearsal.Failure> allFailures, List<Doubt> allDoubts, List<Warning> allWarnings) {
+    public Forecast withFindings(
+            List<Rehearsal.Failure> allFailures, List<Doubt> allDoubts, List<Warning> allWarnings) {
         var ranked = sortByRank(allWarnings);
         return new Forecast(likely, variations, samples, allFailures, allDoubts, ranked, notes, unknowns, remedy);
     }

@@ -64,6 +64,21 @@ public record LoadedRing(
         return scenario.map(fileScenario -> fileScenario.withName(name)).orElseGet(() -> Imports.scenario(name, this));
     }
 
+    /**
+     * Returns a variation of the file's scenario in which the members, and the nodes that are already joining, keep
+     * their tokens. A scenario allocates the tokens that it does not list, so another allocator would replace them.
+     */
+    public Scenario withPresentTokens(Scenario changed) {
+        var plugins = changed.model().plugins();
+        // The allocator of a keyspace also depends on its replication, which an option can change.
+        boolean hasSameAllocator = plugins.allocateForKeyspace().isEmpty()
+                && scenario.map(file -> file.model().plugins()).orElse(plugins).equals(plugins);
+        return scenarioRing.isEmpty() || hasSameAllocator
+                ? changed
+                : Change.withPresentTokens(
+                        changed, view.ring(), scenarioRing.get().joiners());
+    }
+
     /** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
     Model model() {
         return scenario.map(Scenario::model).orElseGet(() -> Imports.model(this));

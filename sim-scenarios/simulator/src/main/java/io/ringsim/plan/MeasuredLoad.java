@@ -2,6 +2,7 @@ package io.ringsim.plan;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.process.LoadRatio;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
@@ -67,6 +68,16 @@ public record MeasuredLoad(Optional<Double> cpu, Optional<Double> disk) {
                     inputs));
         }
         return forecast.withFindings(failures, doubts, warnings);
+    }
+
+    /**
+     * Returns whether the simulated utilization differs from that of the real nodes, because the plan scales a measured
+     * value instead, or because its requests cost nothing.
+     */
+    public boolean replacesSimulated(Scenario scenario) {
+        var costs = scenario.model().costs();
+        boolean areRequestsFree = costs.request().median().isZero() && costs.readBytes() == 0;
+        return scenario.hasBackgroundTraffic() && (cpu.isPresent() || disk.isPresent() || areRequestsFree);
     }
 
     /** Returns a sentence for each measured resource, with its highest utilization under the change. */

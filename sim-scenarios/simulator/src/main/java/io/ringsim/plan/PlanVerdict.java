@@ -1,6 +1,7 @@
 package io.ringsim.plan;
 
 import io.ringsim.history.OperationFacts;
+import io.ringsim.history.RunResult;
 import io.ringsim.operation.Operation;
 import io.ringsim.verdict.Warning;
 import java.util.List;
@@ -51,6 +52,15 @@ public enum PlanVerdict {
     /** Returns whether the change works, at least for some values of the unknown inputs. */
     public boolean mayWork() {
         return works() || this == DEPENDS;
+    }
+
+    /** Returns the outcome that stands for this verdict in a run folder, and decides the exit code. */
+    public RunResult.Verdict outcome() {
+        return switch (this) {
+            case WILL_WORK, WITH_RISKS -> RunResult.Verdict.PASSED;
+            case DEPENDS -> RunResult.Verdict.UNDECIDED;
+            case WILL_FAIL, REFUSED -> RunResult.Verdict.FAILED;
+        };
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.ringsim.cql.type.CqlName;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.Limit;
 import io.ringsim.host.setting.Profile;
-import io.ringsim.input.Problem;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.operation.Alter;
@@ -23,6 +22,7 @@ import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.report.Markup;
+import io.ringsim.report.PlanSummary.Instruction;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -51,15 +51,6 @@ public final class Runbook {
     private static final long MIN_RAISED_MIB_PER_SECOND = 100;
     /** An operation index that precedes the index of every operation. */
     private static final int BEFORE_FIRST_OPERATION = -1;
-
-    /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
-    public record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {
-        /** Keeps each text on one line. A line break in a node's name would otherwise end a shell comment. */
-        public Instruction {
-            commands = commands.stream().map(Problem::clean).toList();
-            waitFor = Problem.clean(waitFor);
-        }
-    }
 
     private final Forecast forecast;
     private final LoadedRing ring;

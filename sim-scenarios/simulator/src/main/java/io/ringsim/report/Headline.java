@@ -34,8 +34,48 @@ final class Headline {
             String verdict = RunJson.lowerCaseName(run.outcome());
             header = verdictPanel(verdict, sign(run.outcome()), capitalize(verdict));
         }
-        return header.add(summary)
-                .add(keyFacts(stored))
+        return withOverview(header.add(summary), stored);
+    }
+
+    /** Returns the panels with which the report of a plan opens: its verdict, its runbook, and its simulation. */
+    static List<Element> ofPlan(PlanSummary plan, StoredRun stored) {
+        boolean hasRisks =
+                plan.outcome() == RunResult.Verdict.PASSED && !plan.risks().isEmpty();
+        var header = hasRisks
+                ? verdictPanel("expected", "!", capitalize(plan.verdict()))
+                : verdictPanel(RunJson.lowerCaseName(plan.outcome()), sign(plan.outcome()), capitalize(plan.verdict()));
+        var lines = new ArrayList<Element>();
+        plan.sections().forEach((title, texts) -> {
+            String style = texts.equals(plan.reasons()) || texts.equals(plan.risks()) ? "reason" : "";
+            lines.add(element("dt").text(title));
+            texts.forEach(text -> lines.add(element("dd", style).text(text)));
+        });
+        var change = element("div", "what").add(element("b").text(plan.change()));
+        var failure = stored.result().failure().map(violation -> "A check failed: " + violation.headline() + ". ");
+        var scope = HtmlParts.paragraph(
+                failure.orElse("") + "The rest of this page shows one simulation with the assumed inputs"
+                        + (plan.replacesUtilization() ? ", and without today's utilization." : "."));
+        return List.of(
+                header.add(change, element("dl", "answer").add(lines)),
+                HtmlParts.section("runbook", plan.runbookTitle(), List.of(runbook(plan))),
+                withOverview(HtmlParts.section("simulation", "Simulation", List.of(scope)), stored));
+    }
+
+    private static Element runbook(PlanSummary plan) {
+        var steps = plan.runbook().stream()
+                .map(step -> element("li")
+                        .text(step.heading())
+                        .add(element("pre").text(String.join("\n", step.commands())))
+                        .text("Wait until " + step.waitFor() + "."))
+                .toList();
+        return steps.isEmpty()
+                ? HtmlParts.paragraph("This plan has no runbook.")
+                : element("ol").add(steps);
+    }
+
+    private static Element withOverview(Element panel, StoredRun stored) {
+        var run = stored.result();
+        return panel.add(keyFacts(stored))
                 .add(element("div", "glance").add(overviewTables(run)))
                 .add(answerList(Answer.headerLinesOf(run), OtherWarnings.of(run)));
     }

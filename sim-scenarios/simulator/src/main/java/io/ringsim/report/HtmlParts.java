@@ -9,9 +9,9 @@ import java.util.List;
 final class HtmlParts {
     private HtmlParts() {}
 
-    /** Returns a section with a heading. Links can refer to the section by its id. */
+    /** Returns a panel with a heading. Links can refer to the section by its id. */
     static Element section(String id, String heading, List<? extends Markup> content) {
-        return element("section")
+        return element("section", "panel")
                 .with("id", id)
                 .with("aria-labelledby", id + "-heading")
                 .add(element("h2").with("id", id + "-heading").text(heading))

@@ -1,6 +1,7 @@
 package io.ringsim.report;
 
 import static io.ringsim.report.HtmlParts.paragraph;
+import static io.ringsim.report.HtmlParts.section;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.explain.KeyHistory;
@@ -77,14 +78,16 @@ final class HtmlReport {
                 : element("main").add(sections());
 
         var body = new ArrayList<Element>();
-        body.add(Headline.of(stored));
+        body.addAll(
+                stored.plan().map(plan -> Headline.ofPlan(plan, stored)).orElseGet(() -> List.of(Headline.of(stored))));
         keyHistory.map(this::historySection).ifPresent(body::add);
         body.add(main);
         if (linksToFolder) {
             body.add(footer());
         }
 
-        var title = run.scenario() + ", seed " + run.seed() + ": " + RunJson.lowerCaseName(run.outcome());
+        var verdict = stored.plan().map(PlanSummary::verdict).orElse(RunJson.lowerCaseName(run.outcome()));
+        var title = run.scenario() + ", seed " + run.seed() + ": " + verdict;
         if (!hasPlayer) {
             return HtmlPage.of(title, Player.CSS, body);
         }
@@ -103,7 +106,8 @@ final class HtmlReport {
         run.clients()
                 .ifPresent(clients ->
                         sections.add(section("clients", "Client requests", List.of(LoadTables.clients(clients)))));
-        sections.add(section("checks", "Checks", ChecksSection.of(run)));
+        sections.add(section(
+                "checks", stored.plan().isPresent() ? "Checks of the simulation" : "Checks", ChecksSection.of(run)));
         sections.add(collapsible("operations", "Operations", List.of(Operations.table(run))));
         if (!nodes.isEmpty()) {
             sections.add(collapsible(
@@ -126,10 +130,6 @@ final class HtmlReport {
                 "Run details",
                 List.of(Headline.answerList(Answer.of(run), List.of()), Headline.runDetails(stored))));
         return sections;
-    }
-
-    private static Element section(String id, String heading, List<? extends Markup> content) {
-        return HtmlParts.section(id, heading, content).with("class", "panel");
     }
 
     /** Returns a collapsible section. It is open without JavaScript and in print; the script collapses it on load. */

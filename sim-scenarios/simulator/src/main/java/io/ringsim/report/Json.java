@@ -33,6 +33,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.ringsim.input.Source;
@@ -96,6 +97,10 @@ public final class Json {
     /** Returns the value as one line of JSON, without a line feed. */
     public static String compact(Object value) {
         return write(MAPPER.writer(), value);
+    }
+
+    static ObjectNode toTree(Record value) {
+        return MAPPER.valueToTree(value);
     }
 
     /** Reads a file that {@link #pretty} wrote. Throws {@link RunFolderException} if the file is damaged. */

@@ -19,13 +19,24 @@ public final class JunitXml {
 
     private JunitXml() {}
 
-    /** Returns the report of one run, with all its checks as the output of the test case. */
-    static String of(RunResult run) {
-        var checks = element("system-out").text(checkLines(run, CheckSelection.ALL));
-        return document(group(
-                "testsuite",
-                run.scenario(),
-                List.of(testcase(run.scenario(), run, /* footer= */ "").add(checks))));
+    /** Returns the report of one run, with all its checks as the output of the test case, or the report of a plan. */
+    static String of(StoredRun stored) {
+        var run = stored.result();
+        var test = stored.plan()
+                .map(plan -> testcase(run, plan))
+                .orElseGet(() -> testcase(run.scenario(), run, /* footer= */ "")
+                        .add(element("system-out").text(checkLines(run, CheckSelection.ALL))));
+        return document(group("testsuite", run.scenario(), List.of(test)));
+    }
+
+    private static Element testcase(RunResult run, PlanSummary plan) {
+        var result = run.outcome() == RunResult.Verdict.PASSED ? element("system-out") : problem(run, plan.headline());
+        return testcase(run.scenario(), "seed " + run.seed(), run.wallTime()).add(result.text(plan.toText()));
+    }
+
+    private static Element problem(RunResult run, String message) {
+        return element(run.outcome() == RunResult.Verdict.FAILED ? "failure" : "error")
+                .with("message", message);
     }
 
     /** Returns the test case of a run. If the run did not pass, its text ends with {@code footer}. */
@@ -37,10 +48,7 @@ public final class JunitXml {
         String detail = run.wasEndedBy(EarlyEnd.Kind.ERROR)
                 ? run.earlyEnd().orElseThrow().reason()
                 : run.summary() + "\n" + checkLines(run, CheckSelection.FAILING);
-        return test.add(element(run.outcome() == RunResult.Verdict.FAILED ? "failure" : "error")
-                        .with("message", run.summary())
-                        .text(detail + footer))
-                .add(warnings(run));
+        return test.add(problem(run, run.summary()).text(detail + footer)).add(warnings(run));
     }
 
     /** Returns a test case that passes, unless a {@code failure}, {@code error} or {@code skipped} element is added. */

@@ -30,6 +30,7 @@ record Play(
         String name,
         String description,
         RunResult.Verdict outcome,
+        Optional<PlanSummary> plan,
         String reason,
         long end,
         long failedAt,

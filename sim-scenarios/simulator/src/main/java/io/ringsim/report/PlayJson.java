@@ -42,6 +42,7 @@ final class PlayJson {
     private static final int MAX_LIVENESS_CHANGES = 3_000;
 
     private final RunResult run;
+    private final Optional<PlanSummary> plan;
     private final Recording recording;
     private final TimeSeries series;
     private final PlayedRing ring;
@@ -49,6 +50,7 @@ final class PlayJson {
 
     private PlayJson(StoredRun stored) {
         this.run = stored.result();
+        this.plan = stored.plan();
         this.recording = stored.recording();
         this.series = stored.series();
         this.ring = new PlayedRing(stored);
@@ -92,6 +94,7 @@ final class PlayJson {
                 run.scenario(),
                 recording.description(),
                 run.outcome(),
+                plan,
                 live.isPresent() ? run.summary() : run.headline().orElse(run.reason()),
                 endMillis,
                 failedAt(),

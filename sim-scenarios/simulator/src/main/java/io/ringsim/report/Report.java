@@ -42,9 +42,9 @@ public final class Report {
         return switch (format) {
             case "html" -> HtmlReport.renderStandalone(run);
             case "svg" -> RingSvg.of(run);
-            case "json" -> RunJson.pretty(run.result());
+            case "json" -> Json.pretty(RunJson.document(run));
             case "csv" -> StreamTable.csv(run.result());
-            case "xml" -> JunitXml.of(run.result());
+            case "xml" -> JunitXml.of(run);
             default ->
                 throw new IllegalArgumentException(
                         "unsupported report format " + format + "; supported formats: " + FORMATS);

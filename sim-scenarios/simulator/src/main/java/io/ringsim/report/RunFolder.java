@@ -108,7 +108,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** Like {@link #open(Path, String, long, String)}, but the caller chooses the folder below {@code base}. */
     public static RunFolder open(Path base, Path folder, String scenario, long seed, String lock) {
         FolderFiles.createOrClear(folder);
-        FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(undecidedResult(scenario, seed, Duration.ZERO)));
+        var undecided = RunJson.document(undecidedResult(scenario, seed, Duration.ZERO), /* hasRegressed= */ false);
+        FolderFiles.write(folder.resolve(VERDICT), Json.pretty(undecided));
         FolderFiles.write(folder.resolve(LOCK), lock);
         FolderFiles.pointLatest(base, folder);
         var events = FolderFiles.openWriter(folder.resolve(EVENTS));
@@ -219,10 +220,17 @@ public final class RunFolder implements RunListener, AutoCloseable {
 
     /** Completes the logs, then writes the CSV files, the reports and the verdict. Later calls have no effect. */
     public void finish(RunResult result) {
+        finish(result, /* plan= */ Optional.empty());
+    }
+
+    /** Like {@link #finish(RunResult)}, but the verdict of a plan replaces that of its simulation in all files. */
+    public void finish(RunResult simulated, Optional<PlanSummary> plan) {
         if (isFinished) {
             return;
         }
         isFinished = true;
+        var result = plan.map(summary -> summary.applyTo(simulated)).orElse(simulated);
+        var run = record.toStoredRun(result, folder, plan);
         result.nodes().forEach(node -> append(events, EventJson.toLine(result.virtualTime(), EventJson.AT_END, node)));
         logLines.flush();
         log(LogLine.formatVerdict(result));
@@ -233,19 +241,18 @@ public final class RunFolder implements RunListener, AutoCloseable {
             var merged = hostsLogLinesByTime.values().stream().flatMap(List::stream);
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
         }
-        writeReports(result);
+        writeReports(run);
         // The verdict comes last, so that the run stays undecided if the process is killed before this point.
-        FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(result));
+        FolderFiles.write(folder.resolve(VERDICT), Json.pretty(RunJson.document(run)));
     }
 
-    private void writeReports(RunResult result) {
-        var run = record.toStoredRun(result, folder);
+    private void writeReports(StoredRun run) {
         FolderFiles.write(folder.resolve(METRICS), SeriesCsv.write(run.series()));
         FolderFiles.write(
                 folder.resolve(DISKS), SeriesCsv.writeDisks(run.series().disks()));
-        FolderFiles.write(folder.resolve(STREAMS), StreamTable.csv(result));
+        FolderFiles.write(folder.resolve(STREAMS), StreamTable.csv(run.result()));
         FolderFiles.write(folder.resolve(NODES), NodeTable.csv(run));
-        FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));
+        FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(run));
         FolderFiles.write(folder.resolve(REPORT), HtmlReport.renderForFolder(run, keyHistory));
     }
 

@@ -47,7 +47,7 @@ final class RunFolderReader {
         var result = RunJson.bind(verdict.toString(), json, reader.finalNodes);
         reader.record.onStart(reader.initialNodes);
         readSeries(folder).ifPresent(reader.record::onSeries);
-        return reader.record.toStoredRun(result, folder);
+        return reader.record.toStoredRun(result, folder, RunJson.bindPlan(verdict.toString(), json));
     }
 
     /** Returns the metrics over time. A run that was killed has none. */

@@ -15,22 +15,26 @@ public final class RunJson {
 
     private RunJson() {}
 
-    record Document(String schema, @JsonUnwrapped RunResult run, Optional<Offender> offending) {
-        Document(RunResult run) {
-            this(SCHEMA, run, Offender.first(run));
+    record Document(
+            String schema, @JsonUnwrapped RunResult run, Optional<Offender> offending, Optional<PlanSummary> plan) {
+        Document(RunResult run, Optional<PlanSummary> plan) {
+            this(SCHEMA, run, Offender.first(run), plan);
         }
     }
 
+    record PlanField(Optional<PlanSummary> plan) {}
+
     record Header(String schema) {}
 
-    /** Returns the run as indented JSON that ends with a line feed. */
-    public static String pretty(RunResult run) {
-        return Json.pretty(new Document(run));
+    /** Returns the content of {@code verdict.json} as a value for {@link Json}. */
+    public static Object document(StoredRun run) {
+        return new Document(run.result(), run.plan());
     }
 
-    /** Returns the run as one line of JSON, without a line feed. */
-    public static String compact(RunResult run) {
-        return Json.compact(new Document(run));
+    /** Returns the run as a value for {@link Json}. A regression of its scenario replaces the outcome "passed". */
+    public static Object document(RunResult run, boolean hasRegressed) {
+        var document = new Document(run, /* plan= */ Optional.empty());
+        return hasRegressed ? Json.toTree(document).put("outcome", "regressed") : document;
     }
 
     /**
@@ -60,6 +64,11 @@ public final class RunJson {
         var nodeArray = ((ObjectNode) run).putArray("nodes");
         nodes.forEach(nodeArray::addPOJO);
         return Json.bind(file, run, RunResult.class);
+    }
+
+    /** Returns the plan of the JSON that {@link #parse} has read, or empty for a run that is no plan. */
+    static Optional<PlanSummary> bindPlan(String file, JsonNode run) {
+        return Json.bind(file, run, PlanField.class).plan();
     }
 
     /** Returns the name of an enum constant in lower case, as it appears in JSON. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Collects, during a run, the events and metrics that a report needs in addition to the run's result. */
 public final class RunRecord {
@@ -48,7 +49,7 @@ public final class RunRecord {
 
     /** Returns everything recorded so far, as a run that has no folder on disk. */
     public StoredRun snapshot(RunResult partialResult) {
-        return toStoredRun(partialResult, Path.of(""));
+        return toStoredRun(partialResult, Path.of(""), /* plan= */ Optional.empty());
     }
 
     /**
@@ -56,7 +57,7 @@ public final class RunRecord {
      *
      * @param folder the run folder, or an empty path if the run is not saved
      */
-    StoredRun toStoredRun(RunResult result, Path folder) {
+    StoredRun toStoredRun(RunResult result, Path folder, Optional<PlanSummary> plan) {
         return new StoredRun(
                 result,
                 initialNodes,
@@ -64,6 +65,7 @@ public final class RunRecord {
                 series,
                 firstEvents,
                 eventCount,
-                folder);
+                folder,
+                plan);
     }
 }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param events the first logged events, up to {@link RunRecord#MAX_LISTED_EVENTS}
  * @param eventCount the total number of logged events
  * @param folder the run folder, or an empty path if the run is not saved
+ * @param plan present if {@code ringsim plan} wrote the folder; {@code result} then has the outcome of the plan
  */
 public record StoredRun(
         RunResult result,
@@ -30,7 +31,8 @@ public record StoredRun(
         TimeSeries series,
         List<RunEvent> events,
         long eventCount,
-        Path folder) {
+        Path folder,
+        Optional<PlanSummary> plan) {
     public StoredRun {
         initialNodes = List.copyOf(initialNodes);
         events = List.copyOf(events);
@@ -53,7 +55,10 @@ public record StoredRun(
 
     /** Returns the shell command that replays this run. */
     public String replayCommand() {
-        return replayCommand(folder, result.seed());
+        // Running the lock file would replace the plan's folder by that of a run without the plan's verdict.
+        return plan.isPresent()
+                ? launcher() + " replay " + quoteForShell(folder) + pluginOptions()
+                : replayCommand(folder, result.seed());
     }
 
     /** Returns the shell command that replays the run in a folder. */

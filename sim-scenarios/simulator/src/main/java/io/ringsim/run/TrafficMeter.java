@@ -165,8 +165,13 @@ final class TrafficMeter {
     private void logRequests() {
         var period = new Period(lastLoggedAt, ring.now());
         lastLoggedAt = ring.now();
-        var byTable = requests().inPeriods(List.of(period)).weightedRequests().stream()
+        var declared = requests().inPeriods(List.of(period));
+        var byTable = declared.weightedRequests().stream()
                 .collect(Collectors.groupingBy(MeasuredRequest::workload, TreeMap::new, Collectors.toList()));
-        byTable.values().forEach(requests -> log.onEvent(ring.now(), new Clients.Counted(period.length(), requests)));
+        byTable.forEach((table, requests) -> {
+            var stats =
+                    declared.statsWith(List.of(), request -> request.workload().equals(table));
+            log.onEvent(ring.now(), new Clients.Counted(period.length(), requests, stats.unchecked()));
+        });
     }
 }

@@ -113,8 +113,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     /** An event for the listener that is set with {@link RunningWorkload#listen}. */
     public sealed interface Event {}
 
-    /** The requests that ended in an interval, without the final reads. */
-    public record Counted(Duration interval, List<MeasuredRequest> requests) implements Event {}
+    /** The requests that ended in an interval, without the final reads. See {@link RequestStats#unchecked}. */
+    public record Counted(Duration interval, List<MeasuredRequest> requests, long unchecked) implements Event {}
 
     /** A workload without a limit of its own has reached {@link #REQUESTS_MAX}. */
     public enum LimitReached implements Event {
@@ -286,7 +286,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private Behavior<Command> publishCounts() {
         setup.running().sampling().map(RequestSampling::takeEstimates).ifPresent(this::recordEstimates);
         if (!uncountedRequests.isEmpty()) {
-            setup.running().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncountedRequests)));
+            setup.running()
+                    .onEvent(new Counted(now().minus(countedAt), List.copyOf(uncountedRequests), /* unchecked= */ 0));
         }
         uncountedRequests.clear();
         countedAt = now();

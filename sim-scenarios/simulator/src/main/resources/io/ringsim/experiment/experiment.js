@@ -265,7 +265,7 @@
     const marks = view.axis === SEED
       ? 'Each point is one run. The line is the mean, and the band its 95% confidence interval.'
       : 'Each point is the mean of a variant. With two or more seeds, the bar is its 95% confidence interval.';
-    const failures = variants.every(variant => variant.passed) ? '' : ' A red ring marks failed or undecided runs.';
+    const failures = variants.every(variant => variant.passed) ? '' : ' A red ring marks failed, regressed or undecided runs.';
     add(root, 'p', { className: 'note', textContent: marks + failures + ' A red line is a bound, and a grey square the baseline. Concentric circles are equal values. Click a point to open its runs.' });
   }
 

@@ -16,7 +16,7 @@ class ChartDataTest {
 
     private void succeed(int second, int count) {
         recorder.onEvent(new RunEvent.RequestsCounted(
-                Duration.ofSeconds(second), 5_000, "shop", "ONE", count, 0, 1, List.of(), List.of("1000:" + count)));
+                Duration.ofSeconds(second), 5_000, "shop", "ONE", count, 0, 0, 1, List.of(), List.of("1000:" + count)));
     }
 
     private void timeOut(int second, int count) {
@@ -27,6 +27,7 @@ class ChartDataTest {
                 "ALL",
                 0,
                 count,
+                0,
                 2_000,
                 List.of("timeout:" + count),
                 List.of("2000000:" + count)));

@@ -133,7 +133,7 @@ class EventJsonTest {
                         "ring fault ended: crash n1"),
                 new Example(
                         new RunEvent.RequestsCounted(
-                                AT, 5000, "east", "ONE", 7, 0, 3, List.of(), List.of("800:6", "3008:1")),
+                                AT, 5000, "east", "ONE", 7, 0, 0, 3, List.of(), List.of("800:6", "3008:1")),
                         "'kind':'requests','latencies':'800:6 3008:1','level':'ONE','longest_ms':'3','millis':'5000','succeeded':'7','workload':'east'",
                         "ring requests (latencies 800:6 3008:1, level ONE, longest ms 3, millis 5000, succeeded 7, workload east)"),
                 new Example(

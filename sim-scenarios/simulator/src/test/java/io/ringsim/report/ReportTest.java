@@ -181,7 +181,7 @@ class ReportTest {
 
     @Test
     void compactJsonIsOneLine() {
-        assertThat(RunJson.compact(Samples.hostile("a\nb").result())).doesNotContain("\n");
+        assertThat(Json.compact(RunJson.document(Samples.hostile("a\nb")))).doesNotContain("\n");
     }
 
     @Test

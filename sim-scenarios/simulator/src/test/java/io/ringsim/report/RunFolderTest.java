@@ -168,7 +168,15 @@ class RunFolderTest {
 
     private static String kept(String folder, long seed) {
         var run = Samples.generated(seed);
-        return new StoredRun(run.result(), List.of(), run.recording(), run.series(), List.of(), 0, Path.of(folder))
+        return new StoredRun(
+                        run.result(),
+                        List.of(),
+                        run.recording(),
+                        run.series(),
+                        List.of(),
+                        0,
+                        Path.of(folder),
+                        run.plan())
                 .replayCommand();
     }
 

@@ -97,7 +97,8 @@ final class Samples {
                 TimeSeries.EMPTY,
                 events.subList(0, Math.min(events.size(), RunRecord.MAX_LISTED_EVENTS)),
                 events.size(),
-                Path.of("out/grow/42"));
+                Path.of("out/grow/42"),
+                Optional.empty());
     }
 
     private static FaultRun fault(String name, String detail, String target, Impact impact, int from, int until) {
@@ -175,7 +176,8 @@ final class Samples {
                 TimeSeries.EMPTY,
                 run.events(),
                 run.eventCount(),
-                run.folder());
+                run.folder(),
+                run.plan());
     }
 
     /** Names with characters that are special in at least one report format. */
@@ -247,7 +249,8 @@ final class Samples {
                 TimeSeries.EMPTY,
                 events,
                 events.size(),
-                Path.of("out"));
+                Path.of("out"),
+                Optional.empty());
     }
 
     private static NodeRun node(int i, int tokens, String state, long load, double owns, Random random) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.Limit;
@@ -16,14 +17,18 @@ import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Phase;
+import io.ringsim.report.Browser;
 import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
+import io.ringsim.report.Json;
 import io.ringsim.report.LoadTables;
+import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunJson;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import io.ringsim.workload.RequestStats;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +55,10 @@ class DeclaredTrafficTest {
     private static final String PROBE_TABLE = "keyspaces.ks.tables.probe={ rows: 10, row: 10B }";
 
     private static RunResult run(String table, String steps, String... settings) {
+        return run(RunListener.SILENT, table, steps, settings);
+    }
+
+    private static RunResult run(RunListener listener, String table, String steps, String... settings) {
         var text = """
     ringsim: 1
     ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
@@ -57,7 +67,7 @@ class DeclaredTrafficTest {
     timeline: [%s]
     """.formatted(table, steps);
         var scenario = ScenarioReader.read(Source.of("traffic", text), Path.of("."), List.of(settings), new Problems());
-        return new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
+        return new RingRunner().run(scenario, scenario.seed(), listener);
     }
 
     private static double metric(RunResult run, String column) {
@@ -178,7 +188,8 @@ class DeclaredTrafficTest {
 
         assertThat(run.metrics()).containsKey("clients.error_rate_percent");
         assertThat(run.metrics().keySet()).noneMatch(column -> column.endsWith("_ms"));
-        assertThat(RunJson.compact(run)).doesNotContain("\"p99\"");
+        assertThat(Json.compact(RunJson.document(run, /* hasRegressed= */ false)))
+                .doesNotContain("\"p99\"");
         assertThat(CalibrationCaveat.of(run)).isEmpty();
     }
 
@@ -294,6 +305,37 @@ class DeclaredTrafficTest {
                 .filteredOn(column -> column.text().apply(table.rows().get(0)).equals("not checked"))
                 .map(DataTable.Column::heading)
                 .containsExactly("Failed", "Error rate");
+    }
+
+    @Tag("full")
+    @Test
+    void theEventsAndTheChartDoNotCountUncheckedRequestsAsSuccesses(@TempDir Path out) throws Exception {
+        RunResult run;
+        try (var folder = RunFolder.open(out, "traffic", 42, "")) {
+            run = run(folder, LIGHT, "{ at: 1s, fault: loss, rate: 60%, for: 3s }", "limits.after=5s");
+            folder.finish(run);
+        }
+
+        // The recording is read from events.ndjson.
+        var intervals = RunFolder.read(out.resolve("latest"))
+                .recording()
+                .clients()
+                .get(0)
+                .intervals();
+        assertThat(intervals.get(0).unchecked()).isEqualTo(3000);
+        assertThat(intervals.get(0).succeeded()).isEqualTo(2000);
+        assertThat(intervals.stream()
+                        .mapToLong(interval -> interval.succeeded())
+                        .sum())
+                .isEqualTo(run.clients().orElseThrow().total().succeeded());
+
+        assumeTrue(Browser.find().isPresent(), "needs Chromium");
+        try (var browser = Browser.start(Browser.find().orElseThrow(), out.resolve("profile"))) {
+            browser.open(URI.create(out.resolve("traffic/42/report.html").toUri() + "#at=2"));
+            assertThat(browser.evaluate("document.getElementById('client-charts').textContent")
+                            .asText())
+                    .containsPattern("succeeded\\W*400/s.*not checked\\W*600/s");
+        }
     }
 
     @Test

@@ -162,7 +162,7 @@ final class NewNodeOptions {
         int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
         OptionalInt allocationFactor = isEven ? OptionalInt.of(factor) : OptionalInt.empty();
         var plugins = base.model().plugins().withAllocationFor(allocationFactor, Optional.empty());
-        return base.withModel(base.model().withPlugins(plugins));
+        return ring.withPresentTokens(base.withModel(base.model().withPlugins(plugins)));
     }
 
     /** Rejects {@code --allocation even} if balanced tokens cannot be computed for the ring. */

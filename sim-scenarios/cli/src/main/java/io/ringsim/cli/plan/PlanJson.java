@@ -15,6 +15,7 @@ import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Rehearsal;
 import io.ringsim.plan.Runbook;
 import io.ringsim.process.LoadRatio;
+import io.ringsim.report.PlanSummary;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.verdict.Warning;
@@ -64,7 +65,7 @@ record PlanJson(
         List<Warning> warnings,
         List<String> notes,
         List<StepJson> steps,
-        List<Runbook.Instruction> runbook,
+        List<PlanSummary.Instruction> runbook,
         Optional<String> report) {
     /** The ranges of one keyspace that the plan streams. */
     record KeyspaceJson(

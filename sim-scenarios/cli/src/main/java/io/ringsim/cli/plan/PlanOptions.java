@@ -319,7 +319,7 @@ final class PlanOptions {
         List<NodeId> downNodes = downNodeNames.stream()
                 .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))
                 .toList();
-        return Change.withNodesDown(scenario, downNodes);
+        return Change.withNodesDown(loaded.withPresentTokens(scenario), downNodes);
     }
 
     /** Applies the options that are short forms of {@code --set}. */

@@ -29,6 +29,7 @@ import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Runbook;
 import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
+import io.ringsim.report.PlanSummary;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import java.nio.file.Path;
@@ -51,9 +52,7 @@ final class PlanPrinter {
 
     private final Forecast forecast;
     private final LoadedRing ring;
-    private final MeasuredLoad measured;
-    private final List<String> assumptions;
-    private final List<String> unknowns;
+    private final PlanSummary summary;
     private final Optional<Path> report;
     private final Profile profile;
     private final Terminal terminal;
@@ -71,17 +70,42 @@ final class PlanPrinter {
         this.terminal = terminal;
         this.forecast = forecast;
         this.ring = ring;
-        this.measured = measured;
-        this.assumptions = assumptions;
-        this.unknowns = unknowns;
         this.profile = forecast.change().scenario().profile();
+        var utilization = new ArrayList<String>();
+        forecast.likely().result().load().ifPresent(load -> {
+            utilization.add(load.describe() + ".");
+            utilization.addAll(measured.scaledBy(load).keySet());
+        });
+        var doubts = forecast.openDoubts().stream().map(Forecast.Doubt::reason);
+        this.summary = new PlanSummary(
+                forecast.verdict().toString(),
+                forecast.verdict().outcome(),
+                headline("; "),
+                Stream.concat(forecast.failures().stream().map(Object::toString), doubts)
+                        .toList(),
+                decidingInputs(),
+                forecast.warnings().stream().map(Object::toString).toList(),
+                utilization,
+                measured.replacesSimulated(forecast.change().scenario()),
+                forecast.verdict().mayWork() ? List.of(describeDuration()) : List.of(),
+                ring.warnings(),
+                assumptions,
+                unknowns,
+                forecast.notes(),
+                Runbook.of(forecast, ring));
+    }
+
+    PlanSummary summary() {
+        return summary;
     }
 
     void print(Shell shell, Format format) {
         var notes = Stream.of(
-                        assumptions,
+                        summary.assumptions(),
                         ring.fileSummaries(),
-                        unknowns.stream().map(unknown -> "unknown: " + unknown).toList(),
+                        summary.unknowns().stream()
+                                .map(unknown -> "unknown: " + unknown)
+                                .toList(),
                         forecast.notes())
                 .flatMap(List::stream)
                 .toList();
@@ -89,7 +113,7 @@ final class PlanPrinter {
             // CSV has no place for the verdict and the warnings.
             String reason = forecast.reason().map(first -> ". " + first).orElse("");
             shell.printErr("Verdict: " + forecast.verdict() + reason);
-            decidingInputs().forEach(input -> shell.printErr("To decide: " + input));
+            summary.toDecide().forEach(input -> shell.printErr("To decide: " + input));
             forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
         }
         var table = rangeTable();
@@ -98,8 +122,8 @@ final class PlanPrinter {
     }
 
     private List<?> ndjsonLines(List<String> notes, List<Plan.RangePlan> ranges) {
-        var summary = PlanJson.withoutRanges(forecast, ring, notes, report);
-        return Stream.concat(Stream.of(summary), ranges.stream()).toList();
+        var head = PlanJson.withoutRanges(forecast, ring, notes, report);
+        return Stream.concat(Stream.of(head), ranges.stream()).toList();
     }
 
     private DataTable<Plan.RangePlan> rangeTable() {
@@ -116,17 +140,17 @@ final class PlanPrinter {
 
     private String formatText() {
         text.append("Verdict: ").append(paintVerdict(forecast.verdict())).append('\n');
-        appendAlerts(forecast.failures());
-        appendAlerts(forecast.openDoubts().stream().map(Forecast.Doubt::reason).toList());
-        appendSection("To decide", decidingInputs());
-        appendAlerts(forecast.warnings());
-        forecast.likely().result().load().ifPresent(load -> {
+        appendAlerts(summary.reasons());
+        appendSection("To decide", summary.toDecide());
+        appendAlerts(summary.risks());
+        var utilization = summary.utilization();
+        if (!utilization.isEmpty()) {
             text.append('\n');
-            appendWrapped(load.describe() + ".", "  ");
-            appendSection("Utilization", List.copyOf(measured.scaledBy(load).keySet()));
-        });
+            appendWrapped(utilization.get(0), "  ");
+            appendSection("Utilization", utilization.subList(1, utilization.size()));
+        }
 
-        text.append('\n').append(terminal.wrap(headline(), "      ")).append("\n\n");
+        text.append('\n').append(terminal.wrap(headline("     "), "      ")).append("\n\n");
         boolean isSingleOperation = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
         if (!isSingleOperation || !first.peers().isEmpty()) {
@@ -149,11 +173,11 @@ final class PlanPrinter {
         }
         appendSection("Availability", describeAvailability());
 
-        appendSection("Check", ring.warnings());
-        appendSection("Assumed", assumptions);
+        appendSection("Check", summary.inputWarnings());
+        appendSection("Assumed", summary.assumptions());
         appendSection("Read", ring.fileSummaries());
-        appendSection("Unknown", unknowns);
-        appendSection("Notes", forecast.notes());
+        appendSection("Unknown", summary.unknowns());
+        appendSection("Notes", summary.notes());
         CalibrationCaveat.of(List.of(profile.toString()), /* hasLatencies= */ false)
                 .ifPresent(caveat -> appendLine("Model", caveat));
         report.ifPresent(path -> appendLine("Report", path.toString()));
@@ -174,14 +198,13 @@ final class PlanPrinter {
                 .toList();
     }
 
-    private void appendAlerts(List<?> alerts) {
-        for (String alert :
-                Forecast.abridge(alerts.stream().map(Object::toString).toList())) {
+    private void appendAlerts(List<String> alerts) {
+        for (String alert : Forecast.abridge(alerts)) {
             appendWrapped("! " + alert, "  ");
         }
     }
 
-    private String headline() {
+    private String headline(String separator) {
         var plans = forecast.plans();
         String subject = forecast.change().kind() == Change.Kind.OPERATION
                 ? label(plans.get(0))
@@ -192,7 +215,7 @@ final class PlanPrinter {
                 .collect(Collectors.joining());
         int nodesBefore = forecast.before().ring().nodes().size();
         int nodesAfter = forecast.after().ring().nodes().size();
-        return "Plan: " + subject + "     ring: " + nodesBefore + " -> " + nodesAfter + " nodes" + keyspaces;
+        return "Plan: " + subject + separator + "ring: " + nodesBefore + " -> " + nodesAfter + " nodes" + keyspaces;
     }
 
     private String paintVerdict(PlanVerdict verdict) {
@@ -271,14 +294,17 @@ final class PlanPrinter {
                 .toString();
     }
 
-    private void appendDuration() {
+    private String describeDuration() {
         var total = forecast.duration();
+        String limits = forecast.slowestPlan().describeLimits();
+        return Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
+                + Amounts.estimate(total.high()) + " (low / likely / high)"
+                + (limits.isEmpty() ? "" : "; limited by " + limits);
+    }
+
+    private void appendDuration() {
         Plan slowest = forecast.slowestPlan();
-        appendLine(
-                "Duration",
-                Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
-                        + Amounts.estimate(total.high()) + " (low / likely / high)"
-                        + (slowest.describeLimits().isEmpty() ? "" : "; limited by " + slowest.describeLimits()));
+        appendSection("Duration", summary.duration());
         raiseCommands(slowest, profile).ifPresent(commands -> appendLimit(slowest, commands));
 
         long entireSSTableBytes = forecast.plans().stream()
@@ -428,18 +454,11 @@ final class PlanPrinter {
     }
 
     private void appendRunbook() {
-        String title = forecast.verdict().mayWork()
-                ? "Runbook"
-                : "Runbook, with the source datacenter that avoids the failure";
         int number = 0;
-        for (var instruction : Runbook.of(forecast, ring)) {
-            text.append(number == 0 ? "\n" + title + "\n" : "");
+        for (var instruction : summary.runbook()) {
+            text.append(number == 0 ? "\n" + summary.runbookTitle() + "\n" : "");
             number++;
-            appendWrapped(
-                    number + ". On "
-                            + instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", "))
-                            + (instruction.nodes().size() > 1 ? ", one at a time:" : ":"),
-                    "   ");
+            appendWrapped(number + ". " + instruction.heading(), "   ");
             for (String command : instruction.commands()) { // only comments are wrapped, so that commands can be copied
                 text.append(command.startsWith("#") ? terminal.wrap("     " + command, "     # ") : "     " + command)
                         .append('\n');

@@ -9,6 +9,7 @@ import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
 import io.ringsim.plan.PlanVerdict;
+import io.ringsim.plan.Rehearsal;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Warning;
@@ -34,7 +35,7 @@ final class Planner {
     /** Plans the one change that the factory creates for the ring in a file, and returns the exit code. */
     int plan(String file, PlanOptions.ChangeFactory factory) {
         LoadedRing loaded = options.readRing(file, shell);
-        return simulateAndPrint(factory.of(loaded, options.baseScenario(loaded)), loaded);
+        return simulateAndPrint(factory.of(loaded, options.baseScenario(loaded)), loaded, /* isRejected= */ false);
     }
 
     /**
@@ -47,36 +48,50 @@ final class Planner {
         RingOptions.requireKeyspaces(loaded);
         List<Change> candidates = factory.candidates(loaded, base);
         if (candidates.isEmpty()) {
-            return simulateAndPrint(factory.of(loaded, base), loaded);
+            return simulateAndPrint(factory.of(loaded, base), loaded, /* isRejected= */ false);
         }
 
         Optional<Change> largest = searchLargestThatWorks(candidates, loaded);
-        int exitCode = simulateAndPrint(largest.orElse(candidates.get(0)), loaded);
-        // If no candidate works, the command fails even if the printed plan has a passing verdict, because the search
-        // also counts failed client requests as a failure.
-        return largest.isEmpty() && exitCode == ExitCode.OK ? ExitCode.FAILED : exitCode;
+        return simulateAndPrint(largest.orElse(candidates.get(0)), loaded, /* isRejected= */ largest.isEmpty());
     }
 
-    /** Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict. */
-    private int simulateAndPrint(Change change, LoadedRing loaded) {
-        var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), files.reportDirectory());
+    /**
+     * Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict.
+     *
+     * @param isRejected whether a search has found no change that works
+     */
+    private int simulateAndPrint(Change change, LoadedRing loaded, boolean isRejected) {
         Forecast forecast;
-        try (runner) {
-            forecast = forecast(change, loaded, options.scope(), runner);
+        PlanPrinter printer;
+        try (var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), files.reportDirectory())) {
+            var simulated = forecast(change, loaded, options.scope(), runner);
+            forecast = isRejected ? asRejected(simulated) : simulated;
+            var unknowns = new ArrayList<>(options.unknowns(loaded));
+            forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
+            var assumptions = PlanAssumptions.of(loaded, change.scenario(), options.loads());
+            var measured = options.measuredLoad(change.scenario());
+            printer = new PlanPrinter(
+                    forecast, loaded, measured, assumptions, unknowns, runner.report(), shell.terminal());
+            runner.finish(printer.summary());
         }
 
         files.maybeWriteScenario(shell, forecast.change().scenario());
-        var unknowns = new ArrayList<>(options.unknowns(loaded));
-        forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
-        var assumptions = PlanAssumptions.of(loaded, change.scenario(), options.loads());
-        var measured = options.measuredLoad(change.scenario());
-        new PlanPrinter(forecast, loaded, measured, assumptions, unknowns, runner.report(), shell.terminal())
-                .print(shell, options.format());
-        return switch (forecast.verdict()) {
-            case WILL_WORK, WITH_RISKS -> ExitCode.OK;
-            case DEPENDS -> ExitCode.UNDECIDED;
-            case WILL_FAIL, REFUSED -> ExitCode.FAILED;
+        printer.print(shell, options.format());
+        return switch (printer.summary().outcome()) {
+            case PASSED -> ExitCode.OK;
+            case UNDECIDED -> ExitCode.UNDECIDED;
+            case FAILED -> ExitCode.FAILED;
         };
+    }
+
+    /** Turns the failed requests for which a search has rejected a change from a risk into a failure. */
+    private static Forecast asRejected(Forecast forecast) {
+        return firstFailure(forecast)
+                .filter(any -> forecast.verdict().works())
+                .map(reason ->
+                        new Rehearsal.Failure(PlanVerdict.WILL_FAIL, "--count max allows no failed requests", reason))
+                .map(failure -> forecast.withFindings(List.of(failure), forecast.doubts(), forecast.warnings()))
+                .orElse(forecast);
     }
 
     private Forecast forecast(Change change, LoadedRing loaded, Forecast.Scope scope, PlanRunner runner) {

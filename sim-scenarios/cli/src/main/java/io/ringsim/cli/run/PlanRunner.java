@@ -8,6 +8,8 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.plan.Rehearsal;
 import io.ringsim.report.FolderFiles;
+import io.ringsim.report.PlanSummary;
+import io.ringsim.report.RunFolder;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
 import java.io.IOException;
@@ -21,12 +23,17 @@ import java.util.Optional;
  */
 @RealWorld("shows the wall time of the whole plan")
 public final class PlanRunner implements Rehearsal.Runner, AutoCloseable {
+    private static final String NO_VERDICT = "the plan ended before it had a verdict";
+
     private final Shell shell;
     private final ProgressStyle style;
     private final Optional<Path> out;
     private final Interrupt interrupt = Interrupt.watch();
     private final long startNanos = System.nanoTime();
-    private Optional<Path> report = Optional.empty();
+    /** The folder of the reported run. It stays undecided until the plan has its verdict. */
+    private Optional<RunFolder> folder = Optional.empty();
+
+    private Optional<RunResult> reported = Optional.empty();
 
     /**
      * Installs the handler of interrupts, until {@link #close}.
@@ -51,12 +58,12 @@ public final class PlanRunner implements Rehearsal.Runner, AutoCloseable {
             if (!isReported || out.isEmpty()) {
                 return shell.runner().get().run(scenario, seed, listeners);
             }
-            var folder = out.get()
+            var path = out.get()
                     .resolve(FolderFiles.toDirectoryName(scenario.name()))
                     .resolve(Long.toString(seed));
-            report = Optional.of(folder.resolve("report.html"));
-            return new RecordingRunner(shell, out.get(), interrupt::isRequested)
-                    .runWithoutKeyHistory(scenario, folder, seed, listeners);
+            var recorder = new RecordingRunner(shell, out.get(), interrupt::isRequested);
+            folder = Optional.of(recorder.open(scenario, path, seed, listeners));
+            return recorder.runInto(folder.get(), scenario, seed, listeners, result -> reported = Optional.of(result));
         } finally {
             progressLine.close();
         }
@@ -66,24 +73,35 @@ public final class PlanRunner implements Rehearsal.Runner, AutoCloseable {
      * Creates the folder and a temporary file in it, and returns whether that succeeded. A failure only prints a
      * warning, because the plan is useful without a report.
      */
-    private boolean probeWritableOrWarn(Path folder) {
+    private boolean probeWritableOrWarn(Path parent) {
         try {
-            Files.delete(Files.createTempFile(Files.createDirectories(folder), "plan", null));
+            Files.delete(Files.createTempFile(Files.createDirectories(parent), "plan", null));
             return true;
         } catch (IOException denied) {
-            shell.printErr("warning: there is no report, because " + folder
+            shell.printErr("warning: there is no report, because " + parent
                     + " cannot be written; use --out DIR or --no-report");
             return false;
         }
     }
 
-    /** Returns the HTML report, if it has been written. */
+    /** Returns the path of the HTML report, if the plan has a run folder. */
     public Optional<Path> report() {
-        return report;
+        return folder.map(open -> open.path().resolve("report.html"));
     }
 
+    /** Writes the reports and the verdict of the run folder, if the plan has one. */
+    public void finish(PlanSummary plan) {
+        reported.ifPresent(result -> folder.orElseThrow().finish(result, Optional.of(plan)));
+    }
+
+    /** Finishes the run folder as undecided, unless {@link #finish} has been called. */
     @Override
     public void close() {
-        interrupt.close();
+        try (interrupt) {
+            reported.map(result ->
+                            result.withOutcome(RunResult.Verdict.UNDECIDED).withReason(NO_VERDICT))
+                    .ifPresent(result -> folder.orElseThrow().finish(result));
+            folder.ifPresent(RunFolder::close);
+        }
     }
 }

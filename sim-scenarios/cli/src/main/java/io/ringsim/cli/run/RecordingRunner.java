@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs one seed of a variant and writes its run folder below {@code out}. */
@@ -26,30 +27,23 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
      * in progress if the scenario simulates hosts; see {@link HostLogCollector}.
      */
     RunResult run(VariantFolder variant, long seed, RunListener listener) {
-        return runAndRecord(variant.scenario(), variant.runFolder(seed), seed, listener, /* explainsFailure= */ true);
+        var scenario = ConfigurationGenerator.generate(variant.scenario(), seed);
+        try (var folder = open(variant.scenario(), variant.runFolder(seed), seed, listener)) {
+            return runInto(folder, scenario, seed, listener, result -> {
+                KeyExplanations.maybeSave(shell, scenario, result, folder, isInterrupted);
+                folder.finish(result);
+            });
+        }
     }
 
-    /**
-     * Runs a seed and writes the given run folder. Unlike {@link #run}, this method does not simulate the scenario a
-     * second time to explain a failed data check; see {@link KeyExplanations}.
-     */
-    RunResult runWithoutKeyHistory(Scenario written, Path path, long seed, RunListener listener) {
-        return runAndRecord(written, path, seed, listener, /* explainsFailure= */ false);
-    }
-
-    private RunResult runAndRecord(
-            Scenario written, Path path, long seed, RunListener listener, boolean explainsFailure) {
-        var scenario = ConfigurationGenerator.generate(written, seed);
-        try (var folder = open(written, path, seed, listener);
-                var logs = new HostLogCollector(folder)) {
+    /** Runs a seed, records it in an open folder, and calls {@code onEnd}. Finishes the folder only after an exception. */
+    RunResult runInto(RunFolder folder, Scenario scenario, long seed, RunListener listener, Consumer<RunResult> onEnd) {
+        try (var logs = new HostLogCollector(folder)) {
             try {
                 var result = shell.runner()
                         .get()
                         .run(scenario, seed, new CompositeRunListener(List.of(folder, logs, listener)));
-                if (explainsFailure) {
-                    KeyExplanations.maybeSave(shell, scenario, result, folder, isInterrupted);
-                }
-                folder.finish(result);
+                onEnd.accept(result);
                 return result;
             } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {
                 folder.finish(errorResult(scenario, seed, thrown));
@@ -102,7 +96,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
                 : PluginException.findInCauses(thrown).map(Throwable::getMessage);
     }
 
-    private RunFolder open(Scenario scenario, Path path, long seed, RunListener listener) {
+    RunFolder open(Scenario scenario, Path path, long seed, RunListener listener) {
         var allocationProgress = RunListener.SetUp.ALLOCATING_TOKENS.progressCallback(
                 listener, scenario.ring().nodes().size());
         return RunFolder.open(out, path, scenario.name(), seed, ScenarioLock.text(scenario, seed, allocationProgress));

@@ -5,7 +5,9 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.report.PlanSummary;
 import io.ringsim.report.Report;
+import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,8 +76,21 @@ public final class ReportCommand implements Callable<Integer> {
     private void print(StoredRun stored) {
         if (output.format() == Format.CSV) {
             shell.out().print(Report.render(stored, "csv"));
+        } else if (stored.plan().isPresent()) {
+            printPlan(stored, stored.plan().get());
         } else {
-            new RunPrinter(shell, output.format(), isVerbose, any -> stored.folder()).print(stored.result());
+            new RunPrinter(shell, output.format(), isVerbose, /* hasRegressed= */ false, any -> stored.folder())
+                    .print(stored.result());
+        }
+    }
+
+    private void printPlan(StoredRun stored, PlanSummary plan) {
+        if (output.format() == Format.TEXT) {
+            String checks = isVerbose ? "\n" + CheckTables.ofRun(stored.result(), shell.terminal()) : "";
+            shell.out()
+                    .print(plan.toText() + checks + "Report: " + stored.folder().resolve("report.html") + "\n");
+        } else {
+            shell.out().print(output.format().json(RunJson.document(stored)));
         }
     }
 }

@@ -51,9 +51,11 @@ final class ResultsPrinter {
     }
 
     /** Prints the line with which a suite reports that a scenario has ended. */
-    void printLine(ScenarioResult scenario, Optional<Baseline> baseline) {
-        var status = SuiteResult.of(List.of(scenario), List.of(), /* interrupted= */ false, baseline)
-                .status(scenario);
+    void printLine(ScenarioResult ended, Optional<Baseline> baseline) {
+        var scenario = SuiteResult.of(List.of(ended), List.of(), /* interrupted= */ false, baseline)
+                .scenarios()
+                .get(0);
+        var status = scenario.outcome();
         String word = String.format(Locale.ROOT, "%-10s", RunJson.lowerCaseName(status));
         String runs = scenario.runs() > 1 ? scenario.formatOutcomes() + ", " : "";
         out.print(paint(word, status == Status.PASSED, List.of()) + scenario.name() + " (" + runs

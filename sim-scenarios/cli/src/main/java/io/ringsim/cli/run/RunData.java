@@ -85,7 +85,9 @@ final class RunData {
         var table = DataTable.<Row>of(List.of())
                 .csv("scenario", row -> row.variant.folder().name())
                 .csv("seed", row -> row.run.seed())
-                .csv("outcome", row -> RunJson.lowerCaseName(row.run.outcome()))
+                .csv(
+                        "outcome",
+                        row -> hasRegressed(row.variant) ? "regressed" : RunJson.lowerCaseName(row.run.outcome()))
                 .csv("reason", row -> row.run.reason())
                 .csv("virtual_time", row -> row.run.virtualTime())
                 .csv("wall_time", row -> row.run.wallTime())
@@ -116,7 +118,7 @@ final class RunData {
     }
 
     private String jsonLine(VariantResult variant, RunResult run) {
-        return withoutClosingBrace(RunJson.compact(run)) + ",\"variant\":"
+        return withoutClosingBrace(Json.compact(RunJson.document(run, hasRegressed(variant)))) + ",\"variant\":"
                 + Json.compact(variant.folder().variant().values()) + ",\"metrics\":"
                 + Json.compact(byColumn(variant.metricsOf(run))) + "}";
     }
@@ -136,6 +138,10 @@ final class RunData {
         return columns;
     }
 
+    boolean hasRegressed(VariantResult variant) {
+        return suite.scenarios().get(variants.indexOf(variant)).hasRegressed();
+    }
+
     private void forEachRun(BiConsumer<VariantResult, RunResult> action) {
         variants.forEach(variant -> variant.runs().forEach(run -> action.accept(variant, run)));
     }
@@ -146,6 +152,7 @@ final class RunData {
             Map<String, String> variant,
             int seeds,
             long passed,
+            long regressed,
             long failed,
             long undecided,
             List<FailureJson> failures,
@@ -195,11 +202,13 @@ final class RunData {
 
     private SweepJson json(VariantResult variant) {
         var sweep = variant.totals();
+        long regressed = hasRegressed(variant) ? sweep.seeds() : 0;
         return new SweepJson(
                 variant.folder().scenario().name(),
                 variant.folder().variant().values(),
                 sweep.seeds(),
-                sweep.count(RunResult.Verdict.PASSED),
+                sweep.count(RunResult.Verdict.PASSED) - regressed,
+                regressed,
                 sweep.count(RunResult.Verdict.FAILED),
                 sweep.count(RunResult.Verdict.UNDECIDED),
                 sweep.failures().stream().map(group -> json(variant, group)).toList(),

@@ -52,9 +52,9 @@ record RunOutput(
         boolean printsMetricRow = format == Format.CSV || (format != Format.TEXT && !metrics.isEmpty());
         if (printsMetricRow) {
             data.printRuns();
-            variant.runs().forEach(runPrinter(variant)::printSummary);
+            variant.runs().forEach(runPrinter(variant, data.hasRegressed(variant))::printSummary);
         } else {
-            variant.runs().forEach(runPrinter(variant)::print);
+            variant.runs().forEach(runPrinter(variant, data.hasRegressed(variant))::print);
         }
     }
 
@@ -77,13 +77,14 @@ record RunOutput(
 
     private void printChecks(VariantResult variant, ScenarioResult summary, ResultsPrinter printer) {
         if (summary.runs() == 1 && summary.variant().isEmpty()) {
-            variant.runs().forEach(runPrinter(variant)::print);
+            variant.runs().forEach(runPrinter(variant, summary.hasRegressed())::print);
         } else {
             printer.printCoverage(summary, variant.totals());
         }
     }
 
-    private RunPrinter runPrinter(VariantResult variant) {
-        return new RunPrinter(shell, format, isVerbose, run -> variant.folder().runFolder(run.seed()));
+    private RunPrinter runPrinter(VariantResult variant, boolean hasRegressed) {
+        return new RunPrinter(
+                shell, format, isVerbose, hasRegressed, run -> variant.folder().runFolder(run.seed()));
     }
 }

@@ -49,11 +49,18 @@ final class RunPrinter {
     private final Shell shell;
     private final Format format;
     private final boolean isVerbose;
+    private final boolean hasRegressed;
     private final Function<RunResult, Path> folderOf;
 
-    /** Creates a printer that looks up the folder of each run with the given function. */
-    RunPrinter(Shell shell, Format format, boolean isVerbose, Function<RunResult, Path> folderOf) {
+    /**
+     * Creates a printer that looks up the folder of each run with the given function.
+     *
+     * @param hasRegressed whether the runs passed their checks, but their scenario is worse than its baseline
+     */
+    RunPrinter(
+            Shell shell, Format format, boolean isVerbose, boolean hasRegressed, Function<RunResult, Path> folderOf) {
         this.isVerbose = isVerbose;
+        this.hasRegressed = hasRegressed;
         this.shell = shell;
         this.format = format;
         this.folderOf = folderOf;
@@ -65,7 +72,7 @@ final class RunPrinter {
             printText(result);
             return;
         }
-        shell.out().print(format == Format.JSON ? RunJson.pretty(result) : RunJson.compact(result) + "\n");
+        shell.out().print(format.json(RunJson.document(result, hasRegressed)));
         printSummary(result);
     }
 
@@ -95,7 +102,7 @@ final class RunPrinter {
     private String headline(RunResult result) {
         var profile = result.profile()
                 .map(name -> (name.equals(Profile.RINGSIM.toString()) ? "profile " : "Cassandra ") + name + ", ");
-        var line = result.scenario() + ": " + shell.terminal().verdict(result.outcome())
+        var line = result.scenario() + ": " + verdict(result, shell.terminal())
                 + (result.summary().isEmpty() ? "" : ", " + result.summary()) + " (" + profile.orElse("") + "seed "
                 + result.seed() + ")";
         if (result.failedOperation().isEmpty()) {
@@ -254,8 +261,12 @@ final class RunPrinter {
                         && step.at().equals(operation.started()));
     }
 
+    private String verdict(RunResult result, Terminal terminal) {
+        return hasRegressed ? terminal.paint(Color.RED, "regressed") : terminal.verdict(result.outcome());
+    }
+
     private String summaryLine(RunResult result, Terminal terminal) {
-        return "seed " + result.seed() + ": " + terminal.verdict(result.outcome())
+        return "seed " + result.seed() + ": " + verdict(result, terminal)
                 + (result.outcome() == RunResult.Verdict.PASSED
                         ? ""
                         : "; reproduce with " + StoredRun.replayCommand(folderOf.apply(result), result.seed()));

@@ -73,7 +73,11 @@ public final class ShrinkCommand implements Callable<Integer> {
         Outputs.requireYaml("--output", file);
         ProgressStyle style = progress.style(shell.terminal());
         StoredRun stored = Replays.read(run);
-        if (stored.result().outcome() != RunResult.Verdict.FAILED) {
+        if (stored.plan().isPresent() && stored.result().failure().isEmpty()) {
+            throw BadInputException.in(
+                    run, "no check failed in the simulation of this plan", "ringsim report shows the plan's verdict");
+        }
+        if (stored.plan().isEmpty() && stored.result().outcome() != RunResult.Verdict.FAILED) {
             throw BadInputException.in(run, "this run did not fail", "specify the folder of a failed run");
         }
         Path target =

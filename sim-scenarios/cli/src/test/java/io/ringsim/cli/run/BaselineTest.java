@@ -90,6 +90,60 @@ class BaselineTest {
         assertThat(compare("slower", "base").exitCode()).isZero();
     }
 
+    private String writeRestart() throws IOException {
+        return write(
+                SCENARIO.replaceFirst("(?s)workload:.*", "timeline: [{ at: 1s, do: restart, node: n1, down: 10s }]"));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"--seed=1", "--seeds=1..2", "--vary=model.ring_delay=20s,30s"})
+    void noOutputSaysThatARegressedScenarioPassed(String runs) throws IOException {
+        String file = writeRestart();
+        run(0, file, "base", runs);
+        String slower = "--set=timeline.0.down=20s";
+
+        assertThat(run(1, file, "slower", runs, slower).out())
+                .contains("regressed")
+                .doesNotContain("passed");
+        assertThat(run(1, file, "slower", runs, slower, "--format=csv")
+                        .out()
+                        .lines()
+                        .skip(1))
+                .isNotEmpty()
+                .allMatch(line -> line.contains(",regressed,"));
+        for (String format : List.of("json", "ndjson")) {
+            var ran = run(1, file, "slower", runs, slower, "--format=" + format);
+            assertThat(ran.out())
+                    .containsPattern("\"outcome\": ?\"regressed\"")
+                    .doesNotContainPattern("\"outcome\": ?\"passed\"");
+            assertThat(ran.err()).doesNotContain("passed");
+            assertThat(ran.json().at("/sweeps/0/passed").asInt()).isZero();
+        }
+        for (String name : List.of("results.json", "summary.md", "junit.xml")) {
+            assertThat(folder.resolve("slower/" + name))
+                    .content()
+                    .contains("regressed")
+                    .doesNotContain("passed");
+        }
+        assertThat(folder.resolve("slower/index.html"))
+                .content()
+                .containsPattern("\\d regressed<")
+                .doesNotContainPattern("\\d passed|>passed<|\"passed\":true|\"outcome\":\"passed\"");
+    }
+
+    @Tag("full")
+    @Test
+    void aResultThatRegressedIsJudgedAfreshAndServesAsABaseline() throws IOException {
+        String file = writeRestart();
+        run(0, file, "base");
+        run(1, file, "slower", "--set=timeline.0.down=20s");
+        run(1, file, "slowest", "--set=timeline.0.down=40s");
+
+        assertThat(compare("slower", "slowest").exitCode()).isEqualTo(1);
+        assertThat(compare("slowest", "slower").out()).contains("1 scenario: 1 passed");
+    }
+
     private CommandResult compare(String first, String second) {
         return CommandResult.with(
                 "compare",

@@ -112,9 +112,11 @@ public record Recording(
      * @param errors the number of failed requests by kind of error
      * @param latencies p50, p95, p99 and the maximum, in microseconds, including failed requests; empty if the
      *     interval has only declared traffic
+     * @param unchecked the declared requests that may have failed or succeeded
      */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-    public record RequestInterval(long start, long succeeded, SortedMap<String, Long> errors, List<Long> latencies) {
+    public record RequestInterval(
+            long start, long succeeded, SortedMap<String, Long> errors, List<Long> latencies, long unchecked) {
         public RequestInterval {
             errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
             latencies = List.copyOf(latencies);

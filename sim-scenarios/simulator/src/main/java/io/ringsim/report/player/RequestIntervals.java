@@ -118,6 +118,7 @@ final class RequestIntervals {
         final long[] peakPercentiles = new long[PERCENTS.length];
 
         long succeeded;
+        long unchecked;
 
         /** The slowest request's latency, rounded up. It caps the percentiles, whose buckets can end far above it. */
         long maxLatencyMicros;
@@ -125,6 +126,7 @@ final class RequestIntervals {
         static Counts of(RunEvent.RequestsCounted event) {
             var counts = new Counts();
             counts.succeeded = event.succeeded();
+            counts.unchecked = event.unchecked();
             counts.errors.putAll(event.errorCounts());
             counts.latencies.putAll(event.latencyCounts());
             counts.maxLatencyMicros = (event.longestMs() + 1) * 1000;
@@ -137,6 +139,7 @@ final class RequestIntervals {
         void add(Counts other) {
             maxLatencyMicros = Math.max(maxLatencyMicros, other.maxLatencyMicros);
             succeeded += other.succeeded;
+            unchecked += other.unchecked;
             other.errors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
             other.latencies.forEach((micros, count) -> latencies.merge(micros, count, Long::sum));
             Arrays.setAll(peakPercentiles, i -> Math.max(peakPercentiles[i], other.peakPercentiles[i]));
@@ -149,7 +152,8 @@ final class RequestIntervals {
                     errors,
                     IntStream.range(0, latencies.isEmpty() ? 0 : PERCENTS.length)
                             .mapToObj(i -> Math.max(peakPercentiles[i], percentile(PERCENTS[i])))
-                            .toList());
+                            .toList(),
+                    unchecked);
         }
 
         /** Returns the percentile by nearest rank, or 0 if there are no latencies. */

@@ -87,13 +87,14 @@ function redraw() {
   drawAnswer();
   const name = offer($('requests'), run.clients.map(series => [series.name, series.name]));
   drawPanel('client-charts', clientCharts(run, run.clients.find(series => series.name === name), paint));
-  const used = run.nodes.length ? [...RESOURCES.keys()].filter(k => peakOf(run, k)) : [];
+  const isReplaced = run.plan?.replacesUtilization;
+  const used = run.nodes.length && !isReplaced ? [...RESOURCES.keys()].filter(k => peakOf(run, k)) : [];
   const isLarge = run.nodes.length > LINES_MAX && used.length > 0;
   const node = offer($('plotted-node'), isLarge ? [...new Set([...run.involved, ...run.index.keys()])].map(id => [id, `Node ${id}`]) : []);
   const mapped = offer($('mapped'), isLarge ? [...used].sort((a, b) => peakOf(run, b) - peakOf(run, a)).map(k => [k, `Heat map: ${RESOURCES[k]}`]) : []);
   drawPanel('node-charts', [...isLarge ? [heatMap(run, +mapped, paint)] : [], ...used.map(k => resourceChart(run, k, node, paint)), ...run.nodes.length ? backlogCharts(run, node, paint) : [], ...metricCharts(run, paint), ...ringCharts(run, paint)]);
   const unused = RESOURCES.filter((_, k) => !used.includes(k));
-  put($('unused'), !used.length ? 'No utilization of 1% or more was recorded.' : unused.length ? `${list(unused)} stayed below 1% on every node.` : '');
+  put($('unused'), isReplaced ? 'The utilization under client traffic is at the top of the page.' : !used.length ? 'No utilization of 1% or more was recorded.' : unused.length ? `${list(unused)} stayed below 1% on every node.` : '');
   offerRanges();
   showCharts(view.now ?? 0);
 }

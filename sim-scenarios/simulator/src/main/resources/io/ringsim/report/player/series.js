@@ -18,9 +18,9 @@ export function clientCharts(run, selection, paint) {
   if (!selection) return [];
   const { millis, intervals } = selection;
   const byTime = new Map([[0, null]]);
-  intervals.forEach(([start, succeeded, errors, latencies], k) => {
+  intervals.forEach(([start, succeeded, errors, latencies, unchecked], k) => {
     const seconds = Math.max(1000, Math.min(millis, run.end - start)) / 1000; // the run can end within an interval
-    const interval = { succeeded, errors, latencies, seconds };
+    const interval = { succeeded, errors, latencies, unchecked, seconds };
     byTime.set(start, interval);
     if (intervals[k + 1]?.[0] !== start + millis) byTime.set(start + millis - 1, interval).set(start + millis, null);
   });
@@ -31,12 +31,13 @@ export function clientCharts(run, selection, paint) {
   const kinds = [...new Set(run.clients[0].intervals.flatMap(([, , errors]) => Object.keys(errors)))].sort();
   const [blue, orange, green, pink, , , violet] = paint.hues;
   const limits = run.bounds.filter(bound => bound.column.endsWith('_ms')).flatMap(bound => bound.values.map(value => boundLine(bound, value, x, paint)));
+  const unchecked = intervals.some(([, , , , count]) => count) ? [{ label: 'not checked', colour: paint.soft, values: rates(one => one.unchecked), filled: true }] : [];
   const errorColours = [paint.fault, violet, orange, pink, blue, paint.soft];
   return [
     { title: 'Latency', note: `per ${duration(millis)}, failed requests included`, x, format: duration, log: true, height: 220, wide: true,
       series: !intervals.some(([, , , latencies]) => latencies.length) ? [] : [latency('max', paint.soft, 3, { width: 1 }), latency('p99', violet, 2, { width: 3 }), latency('p95', orange, 1, { width: 1 }), latency('p50', blue, 0), ...limits] },
-    { title: 'Throughput', roomy: true, note: kinds.length ? 'completed requests' : 'no error was counted', x, format: rate, wide: !kinds.length,
-      series: [{ label: 'succeeded', colour: green, values: rates(one => one.succeeded), filled: true }, { label: 'failed', colour: paint.fault, values: rates(failed), filled: true }] },
+    { title: 'Throughput', roomy: true, note: unchecked.length ? 'requests that were not checked may have failed' : kinds.length ? 'completed requests' : 'no error was counted', x, format: rate, wide: !kinds.length,
+      series: [{ label: 'succeeded', colour: green, values: rates(one => one.succeeded), filled: true }, { label: 'failed', colour: paint.fault, values: rates(failed), filled: true }, ...unchecked] },
     { title: 'Errors', x, format: rate,
       series: kinds.map((label, k) => ({ label, colour: errorColours[k % errorColours.length], values: rates(one => one.errors[label] ?? 0), filled: true })) },
   ].filter(chart => chart.series.length);

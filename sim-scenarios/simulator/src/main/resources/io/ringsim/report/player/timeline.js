@@ -75,15 +75,15 @@ export function milestonesOf(run) {
 function addClientFailures(run, add) {
   const { millis, intervals = [] } = run.clients?.[0] ?? {};
   const periods = [];
-  for (const [start, succeeded, errors] of intervals) {
+  for (const [start, succeeded, errors, , unchecked] of intervals) {
     const failed = sum(Object.values(errors), count => count);
     if (!failed) continue;
     if (periods.at(-1)?.end !== start) periods.push({ start, failed: 0, all: 0, errors: {} });
     const last = periods.at(-1);
-    Object.assign(last, { end: start + millis, failed: last.failed + failed, all: last.all + failed + succeeded, errors: { ...last.errors, ...errors } });
+    Object.assign(last, { end: start + millis, failed: last.failed + failed, all: last.all + failed + succeeded + unchecked, unchecked: last.unchecked || unchecked, errors: { ...last.errors, ...errors } });
   }
-  for (const { start, end, failed, all, errors } of periods) {
-    const title = `${failed.toLocaleString('en')} of ${all.toLocaleString('en')} client requests ${failed > 1 ? 'fail' : 'fails'}`;
+  for (const { start, end, failed, all, unchecked, errors } of periods) {
+    const title = `${unchecked ? 'At least ' : ''}${failed.toLocaleString('en')} of ${all.toLocaleString('en')} client requests ${failed > 1 ? 'fail' : 'fails'}`;
     add(Math.min(start + millis, run.end), MINOR, title, `Between ${duration(start)} and ${duration(Math.min(end, run.end))}: ${Object.keys(errors).join(', ')}`, { fault: true });
   }
 }
@@ -193,9 +193,9 @@ function addFailureDetection(run, fault, add) {
 function addEnd(run, add) {
   if (run.live) return;
   const { held, all, expected } = run.checks;
-  const title = run.outcome === 'passed' ? `${expected.length ? `${expected.length} failed as expected, ` : ''}${all} checks passed`
+  const title = run.plan ? `Verdict: ${run.plan.verdict}` : run.outcome === 'passed' ? `${expected.length ? `${expected.length} failed as expected, ` : ''}${all} checks passed`
     : run.outcome === 'failed' ? all > held ? `${all - held} of ${all} checks failed` : 'The run failed' : 'The run ends without a verdict';
-  add(run.end, 10, title, capitalized(run.reason), { fault: run.outcome !== 'passed', last: true });
+  add(run.end, 10, title, capitalized(run.plan ? run.plan.reasons[0] ?? '' : run.reason), { fault: run.outcome !== 'passed', last: true });
 }
 
 function merged(entries) {
