@@ -37,7 +37,8 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
                         () -> openFiles.accept(flushedBytes));
 
         var keyspaces = select.requests().stream().map(KeyspaceRanges::keyspace).toList();
-        engine.tables().flush(keyspaces, FlushReason.STREAMING, Io.Outcome.of(flushPaxos, then::failed));
+        engine.tables()
+                .flush(keyspaces, select::includes, FlushReason.STREAMING, Io.Outcome.of(flushPaxos, then::failed));
     }
 
     /** Returns the table of Paxos state, if it exists and is streamed with the ranges. */

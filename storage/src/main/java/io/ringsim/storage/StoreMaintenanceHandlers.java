@@ -108,7 +108,8 @@ final class StoreMaintenanceHandlers {
                         () -> cleanupStopCount.get() > stopsBefore,
                         reply);
         var keyspaces = List.copyOf(owned.keySet());
-        engine.tables().flush(keyspaces, FlushReason.OWNED_RANGES_CHANGE, Io.Outcome.of(clean, reply::failed));
+        engine.tables()
+                .flush(keyspaces, any -> true, FlushReason.OWNED_RANGES_CHANGE, Io.Outcome.of(clean, reply::failed));
         return Behaviors.same();
     }
 
@@ -151,7 +152,12 @@ final class StoreMaintenanceHandlers {
         Io.Outcome<SortedMap<TableId, List<MerkleTree>>> reply =
                 DiskOutcomes.replyingTo(validate.replyTo(), Maintenance.Validated::new, DiskOutcomes::toFailure);
         Consumer<Long> buildTrees = flushed -> io.run(Io.TaskQueue.READ, () -> buildTrees(validate), reply);
-        engine.tables().flush(List.of(keyspace), FlushReason.VALIDATION, Io.Outcome.of(buildTrees, reply::failed));
+        engine.tables()
+                .flush(
+                        List.of(keyspace),
+                        validate::includes,
+                        FlushReason.VALIDATION,
+                        Io.Outcome.of(buildTrees, reply::failed));
         return Behaviors.same();
     }
 
@@ -237,8 +243,7 @@ final class StoreMaintenanceHandlers {
         var requested = validate.ranges();
         var trees = new TreeMap<TableId, List<MerkleTree>>();
         for (var table : engine.tables().inKeyspace(requested.keyspace())) {
-            if (!validate.tables().isEmpty()
-                    && !validate.tables().contains(table.table().id())) {
+            if (!validate.includes(table.table().id())) {
                 continue;
             }
             long localBound = table.purgeBounds().gcBefore(requested.ranges(), engine.nowSeconds());

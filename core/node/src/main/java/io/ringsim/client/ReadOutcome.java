@@ -37,8 +37,20 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
      *
      * @param partition the live rows up to the limit, and the tombstones
      * @param replicas the replicas that responded, nearest first; after read repair, all of them store this result
+     * @param skippedTombstones the number of tombstones that the read has passed and that {@code partition} omits. It is 0
+     *     unless the tombstones exceeded the size limit of one response
      */
-    record Found(Partition partition, List<NodeId> replicas) implements ReadOutcome {
+    record Found(Partition partition, List<NodeId> replicas, int skippedTombstones) implements ReadOutcome {
+        /**
+         * Creates an outcome that omits no tombstones.
+         *
+         * @param partition the live rows up to the limit, and the tombstones
+         * @param replicas the replicas that responded, nearest first
+         */
+        public Found(Partition partition, List<NodeId> replicas) {
+            this(partition, replicas, /* skippedTombstones= */ 0);
+        }
+
         /** Creates the outcome with an immutable copy of the list. */
         public Found {
             replicas = List.copyOf(replicas);

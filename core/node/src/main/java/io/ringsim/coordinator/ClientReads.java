@@ -32,7 +32,8 @@ final class ClientReads {
             serial.read(read, client);
             return;
         }
-        var round = PartitionRound.first(read.query(), requests.planner().table(table));
+        var round = PartitionRound.first(
+                read.query(), requests.planner().table(table), setup.settings().tombstoneFailureThreshold());
         var token = read.query().key().token();
         var plan = requests.planner().planRead(table, token, read.level(), read.ring());
         startRead(round, plan, read.ring(), read.level(), requests.speculation(table), client);
@@ -118,7 +119,7 @@ final class ClientReads {
         var plan = requests.planner().planRead(query.table(), query.range().right(), part.level(), part.ring());
         // As in Cassandra, a range read does not speculate.
         startRead(
-                RangeRound.first(query, requests.planner().table(query.table())),
+                RangeRound.first(query, part.replicaLimit(), requests.planner().table(query.table())),
                 plan,
                 part.ring(),
                 part.level(),

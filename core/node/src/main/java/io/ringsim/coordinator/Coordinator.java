@@ -264,8 +264,17 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             RangeQuery query, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super ReadOutcome> replyTo)
             implements ClientRequest {}
 
-    /** Reads a subrange that has a single set of replicas. */
-    record ReadPart(RangeQuery query, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super ReadOutcome> replyTo)
+    /**
+     * Reads a subrange that has a single set of replicas.
+     *
+     * @param replicaLimit the row limit for each replica; at least that of the query
+     */
+    record ReadPart(
+            RangeQuery query,
+            int replicaLimit,
+            ConsistencyLevel level,
+            RingSnapshot ring,
+            ActorRef<? super ReadOutcome> replyTo)
             implements Command {}
 
     /** Replaces the schema that the coordinator uses. */

@@ -20,6 +20,8 @@ import org.immutables.value.Value;
  *     for each)
  * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
  * @param batchlogAcknowledgements how many of its two batchlog nodes a logged batch waits for (default 2, as since Cassandra 3.0)
+ * @param tombstoneFailureThreshold the number of tombstones above which a CQL read fails, or 0 for no limit
+ *     ({@code tombstone_failure_threshold}, default 0)
  */
 @Value.Builder
 @CopyStyle
@@ -31,14 +33,19 @@ public record CoordinatorSettings(
         ReadRepair readRepair,
         AcknowledgementRule acknowledgements,
         ReadRouting routing,
-        int batchlogAcknowledgements)
+        int batchlogAcknowledgements,
+        int tombstoneFailureThreshold)
         implements WithCoordinatorSettings {
+    /** Cassandra's default {@code tombstone_failure_threshold}. */
+    public static final int CASSANDRA_TOMBSTONE_THRESHOLD = 100_000;
+
     private static final int BATCHLOG_NODES = 2;
 
     /**
      * Validates the timeouts.
      *
-     * @throws IllegalArgumentException if a timeout is zero or negative, or batchlogAcknowledgements is not 1 or 2
+     * @throws IllegalArgumentException if a timeout is zero or negative, batchlogAcknowledgements is not 1 or 2, or
+     *     tombstoneFailureThreshold is negative
      */
     public CoordinatorSettings {
         if (Stream.of(writeRequestTimeout, readRequestTimeout, rangeRequestTimeout)
@@ -48,6 +55,9 @@ public record CoordinatorSettings(
         if (batchlogAcknowledgements < 1 || batchlogAcknowledgements > BATCHLOG_NODES) {
             throw new IllegalArgumentException(
                     "batchlogAcknowledgements must be 1 or 2, not " + batchlogAcknowledgements);
+        }
+        if (tombstoneFailureThreshold < 0) {
+            throw new IllegalArgumentException("tombstoneFailureThreshold must not be negative");
         }
     }
 
@@ -61,7 +71,8 @@ public record CoordinatorSettings(
                 ReadRepair.NONE,
                 AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING,
                 ReadRouting.defaults(ReadRouting.Speculation.BOUNDED),
-                BATCHLOG_NODES);
+                BATCHLOG_NODES,
+                /* tombstoneFailureThreshold= */ 0);
     }
 
     /**
@@ -70,7 +81,6 @@ public record CoordinatorSettings(
      * @throws IllegalArgumentException if the timeout is zero or negative
      */
     public CoordinatorSettings withTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                timeout, timeout, timeout, hints, readRepair, acknowledgements, routing, batchlogAcknowledgements);
+        return withWriteRequestTimeout(timeout).withReadRequestTimeout(timeout).withRangeRequestTimeout(timeout);
     }
 }

@@ -46,6 +46,9 @@ final class RangeCoordinator {
             Replicas replicas,
             ActorRef<Coordinator.Command> coordinator) {}
 
+    /** The factor by which the replicas' row limit grows after a short read. Their size limit still applies. */
+    private static final int SHORT_READ_GROWTH = 16;
+
     private final ActorContext<ReadOutcome> context;
     private final Setup setup;
     private final List<Partition> partitions = new ArrayList<>();
@@ -53,6 +56,9 @@ final class RangeCoordinator {
     private int rowCount;
     private long pageBytes;
     private int subrangeIndex;
+
+    /** The row limit of the replicas as a multiple of the rows that are needed. A stale replica may return only deleted rows. */
+    private long overfetch = 1;
 
     private RangeCoordinator(ActorContext<ReadOutcome> context, Setup setup) {
         this.context = context;
@@ -136,9 +142,11 @@ final class RangeCoordinator {
         }
         var query = from.restrictTo(setup.subranges().get(subrangeIndex))
                 .withLimit(setup.query().limit() - rowCount);
+        int replicaLimit = (int) Math.min(Integer.MAX_VALUE, overfetch * query.limit());
         setup.coordinator()
                 .tell(setup.replicas()
-                        .traced(new Coordinator.ReadPart(query, setup.level(), setup.ring(), context.getSelf())));
+                        .traced(new Coordinator.ReadPart(
+                                query, replicaLimit, setup.level(), setup.ring(), context.getSelf())));
         return Behaviors.receive(ReadOutcome.class)
                 .onMessage(Page.class, page -> onPage(query, page))
                 .onAnyMessage(this::end)
@@ -159,6 +167,7 @@ final class RangeCoordinator {
             return end(page(Optional.of(setup.query().resumeAfter(resumeAt))));
         }
         if (stoppedAt.isPresent()) {
+            overfetch = Math.min(Integer.MAX_VALUE, SHORT_READ_GROWTH * overfetch);
             return read(query.resumeAfter(stoppedAt.get()));
         }
         subrangeIndex++;

@@ -3,6 +3,7 @@ package io.ringsim.coordinator;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.coordinator.StorageMessage.Page;
 import io.ringsim.coordinator.StorageMessage.ReadRange;
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
@@ -10,6 +11,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.Position;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Row;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.UnfilteredRows;
@@ -33,9 +35,14 @@ import java.util.stream.Stream;
  *
  * @param query the client's query; replicas are asked without its per-partition limit, because one replica's tombstones
  *     can bring more rows of another replica into the result
+ * @param replicaLimit the row limit for each replica; at least that of the query
  */
 record RangeRound(
-        RangeQuery query, TableMetadata table, SortedMap<NodeId, RangePage> byReplica, Optional<Recheck> recheck)
+        RangeQuery query,
+        int replicaLimit,
+        TableMetadata table,
+        SortedMap<NodeId, RangePage> byReplica,
+        Optional<Recheck> recheck)
         implements ReadRound {
     /** The second round of an indexed read: the keys that any replica returned, up to the end of the first round. */
     record Recheck(Candidates.Listed keys, Optional<RangeQuery.PagingPosition> end) {}
@@ -44,15 +51,15 @@ record RangeRound(
         byReplica = Collections.unmodifiableSortedMap(new TreeMap<>(byReplica));
     }
 
-    static RangeRound first(RangeQuery query, TableMetadata table) {
-        return new RangeRound(query, table, Collections.emptySortedMap(), Optional.empty());
+    static RangeRound first(RangeQuery query, int replicaLimit, TableMetadata table) {
+        return new RangeRound(query, replicaLimit, table, Collections.emptySortedMap(), Optional.empty());
     }
 
     @Override
     public StorageMessage.Request request(long id) {
         var roundQuery = recheck.map(secondRound -> query.withCandidates(secondRound.keys()))
                 .orElse(query);
-        return new ReadRange(id, roundQuery.withoutPartitionLimit());
+        return new ReadRange(id, roundQuery.withoutPartitionLimit().withLimit(replicaLimit));
     }
 
     @Override
@@ -65,7 +72,7 @@ record RangeRound(
         if (response instanceof Page page) {
             var pages = new TreeMap<>(byReplica);
             pages.put(replica, page.page());
-            return new RangeRound(query, table, pages, recheck);
+            return new RangeRound(query, replicaLimit, table, pages, recheck);
         }
         throw new IllegalStateException(replica + " sent an unexpected response to a range read: " + response);
     }
@@ -101,7 +108,8 @@ record RangeRound(
         }
         Probe.INDEX_READ_RECHECKED.reach();
         var secondRound = new Recheck(new Candidates.Listed(List.copyOf(keys)), end);
-        return Optional.of(new RangeRound(query, table, Collections.emptySortedMap(), Optional.of(secondRound)));
+        return Optional.of(
+                new RangeRound(query, replicaLimit, table, Collections.emptySortedMap(), Optional.of(secondRound)));
     }
 
     @Override
@@ -115,15 +123,17 @@ record RangeRound(
         var merged = new ArrayList<UnfilteredRows>();
         for (var key : keys) {
             var reconciled = reconcile(key, responses.values());
-            if (!isCutBeforeFirstLiveRow(reconciled, end, nowSeconds)) {
-                merged.add(reconciled.read(table));
-            }
+            merged.add(withoutUndecidedStaticRow(reconciled, end, nowSeconds).read(table));
             collectRepairs(reconciled, responses, repairs);
         }
 
         var page = RangePage.of(merged.iterator(), query, table, nowSeconds);
-        var next = resumePosition(page, end).map(query::resumeAfter);
-        return new Merged(new ReadOutcome.Page(page.partitions(), page.rows(), next, replicas), repairs);
+        var resumeAt = resumePosition(page, end);
+        var partitions = page.partitions().stream()
+                .map(partition -> withoutUndecidedStaticRow(partition, resumeAt, nowSeconds))
+                .toList();
+        var outcome = new ReadOutcome.Page(partitions, page.rows(), resumeAt.map(query::resumeAfter), replicas);
+        return new Merged(outcome, repairs, Optional.empty());
     }
 
     /** Adds to {@code repairs} the part of a reconciled partition that each replica is missing. */
@@ -162,15 +172,16 @@ record RangeRound(
     }
 
     /**
-     * Returns true if the page ends inside the partition before any live row, so that it is not yet known whether the
-     * partition has only a static row.
+     * Removes the static row if the page ends inside the partition before any live row, because it is not yet known
+     * whether the partition has only a static row. The next page has the static row again.
      */
-    private static boolean isCutBeforeFirstLiveRow(
+    private static Partition withoutUndecidedStaticRow(
             Partition partition, Optional<RangeQuery.PagingPosition> end, long nowSeconds) {
         boolean isCut = end.filter(position -> position.clustering().isPresent())
                 .filter(position -> position.key().equals(partition.key()))
                 .isPresent();
-        return isCut && partition.rows().stream().noneMatch(row -> row.isLive(nowSeconds));
+        boolean isUndecided = isCut && partition.rows().stream().noneMatch(row -> row.isLive(nowSeconds));
+        return isUndecided ? partition.withStatic(Row.empty(Bytes.EMPTY)) : partition;
     }
 
     /**

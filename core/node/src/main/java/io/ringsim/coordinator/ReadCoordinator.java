@@ -132,8 +132,15 @@ final class ReadCoordinator {
     /** The size of the large responses that this read has collected. */
     private long reservedBytes;
 
+    /** The round from which the read restarts with other replicas: the first of the current window. */
+    private ReadRound restartRound;
+
+    /** The round that follows the repairs of the last result, if that result is not complete. */
+    private Optional<ReadRound> nextRound = Optional.empty();
+
     private ReadCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
         this.setup = setup;
+        this.restartRound = setup.firstRound();
         this.requests = new ReplicaRequests(context, setup);
         this.timer = new ReadTimer(context, setup.client().clock(), setup.timeout());
         this.assertions = new ReadCoordinatorAssertions(setup);
@@ -221,7 +228,9 @@ final class ReadCoordinator {
             return end(new NotCoordinated(new Rejection.ObsoleteRing()));
         }
         if (answered.answer() instanceof Refused rejection) {
-            return onRefused(answered.replica(), rejection, before, progress);
+            return before.withRejection(answered.replica(), rejection.reason())
+                    .map(round -> resolveIfComplete(round, progress))
+                    .orElseGet(() -> onRefused(answered.replica(), rejection, before, progress));
         }
         long bytes = answered.answer().wireBytes();
         if (bytes > MemoryBudget.REQUEST_BYTES) {
@@ -274,21 +283,41 @@ final class ReadCoordinator {
                 .orElseGet(() -> setup.client().clock().instant().getEpochSecond());
         var retry = round.shortReadRetry(nowSeconds);
         if (retry.isPresent()) {
-            Probe.SHORT_READ.reachIf(round instanceof PartitionRound);
+            Probe.SHORT_READ.reachIf(round instanceof PartitionRound partition
+                    && partition.cuts().isEmpty());
+            releaseResponses();
             return startRound(retry.get(), progress);
         }
 
         var merged = round.merge(nowSeconds, progress.plan().contacts());
         assertions.requireLevel(round, merged.outcome());
-        assertions.onMerged(merged.repairs());
-        var mutations = new TreeMap<>(merged.repairs());
+        nextRound = merged.next();
+        var mutations = split(merged.repairs());
+        assertions.onMerged(mutations);
         var contributors = round.responders();
         if (!mutations.isEmpty() || !setup.plan().pending().isMetBy(contributors)) {
-            mutations.putAll(ReadRepairs.forPendingRings(setup.plan(), round, contributors, nowSeconds));
+            mutations.putAll(split(ReadRepairs.forPendingRings(setup.plan(), round, contributors, nowSeconds)));
         }
         return mutations.isEmpty()
-                ? end(merged.outcome())
+                ? endOrContinue(merged.outcome(), progress)
                 : startRepairs(new ReadRepairs(setup, contributors, merged.outcome()), mutations, progress);
+    }
+
+    private static SortedMap<NodeId, List<Mutation>> split(SortedMap<NodeId, List<Mutation>> repairs) {
+        var pieces = new TreeMap<>(repairs);
+        pieces.replaceAll((replica, whole) ->
+                whole.stream().flatMap(ReadRepairDiff::split).toList());
+        return pieces;
+    }
+
+    private Behavior<Replicas.Event> endOrContinue(ReadOutcome outcome, Progress progress) {
+        if (nextRound.isEmpty()) {
+            return end(outcome);
+        }
+        assertions.requireRepairsApplied(outcome);
+        releaseResponses();
+        restartRound = nextRound.get();
+        return startRound(restartRound, progress);
     }
 
     /** Sends the repairs as a new phase, or ends the read if a pending ring has too few live replicas. */
@@ -314,7 +343,7 @@ final class ReadCoordinator {
      */
     private Behavior<Replicas.Event> repairing(ReadRepairs repairs, Progress progress) {
         if (repairs.isComplete()) {
-            return end(repairs.outcome());
+            return endOrContinue(repairs.outcome(), progress);
         }
         return timer.receive(
                         () -> onRepairsLate(repairs, progress),
@@ -338,7 +367,7 @@ final class ReadCoordinator {
         recordSpeculation("speculating read retry, because the read repair of " + late + " is late");
         var minSpeculationDelay = setup.timeout().dividedBy(RESTART_DELAY_DIVISOR);
         var plan = progress.plan().withPreferred(otherReplicas);
-        return startRound(setup.firstRound(), new Progress(plan, progress.refused(), minSpeculationDelay));
+        return startRound(restartRound, new Progress(plan, progress.refused(), minSpeculationDelay));
     }
 
     private Behavior<Replicas.Event> onRepairResponse(Answered answered, ReadRepairs repairs, Progress progress) {
@@ -372,7 +401,7 @@ final class ReadCoordinator {
         if (repairs.isContributor(replica)) {
             var remaining = progress.withoutReplica(replica, rejection);
             if (remaining.isPresent()) {
-                return startRound(setup.firstRound(), remaining.get());
+                return startRound(restartRound, remaining.get());
             }
         } else {
             var updated = progress.withRefusal(replica, rejection);

@@ -1,18 +1,50 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Liveness;
+import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.RangeTombstone;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Computes the data that one replica is missing, compared with the merged responses of a read. */
 final class ReadRepairDiff {
+    /** The size above which a repair is split. A replica rejects a mutation that exceeds half a commit log segment. */
+    private static final int MAX_REPAIR_BYTES = 256 << 10;
+
     private ReadRepairDiff() {}
+
+    /** Splits the repair of one partition into mutations that are small, or have a single row. */
+    static Stream<Mutation> split(Mutation repair) {
+        var update = repair.updates().get(0);
+        var whole = update.partition();
+        var ranges = whole.rangeTombstones();
+        if (whole.rowCount() + ranges.size() <= 1 || WireSizes.of(whole) <= MAX_REPAIR_BYTES) {
+            return Stream.of(repair);
+        }
+        var rows = whole.rows();
+        int rowSplit = rows.size() / 2;
+        int rangeSplit = (ranges.size() + 1) / 2;
+        var first = Partition.of(
+                whole.key(),
+                whole.deletion(),
+                whole.staticRow(),
+                rows.subList(0, rowSplit),
+                ranges.subList(0, rangeSplit));
+        var second = Partition.of(
+                whole.key(),
+                Deletion.LIVE,
+                Row.empty(Bytes.EMPTY),
+                rows.subList(rowSplit, rows.size()),
+                ranges.subList(rangeSplit, ranges.size()));
+        return Stream.of(first, second).flatMap(half -> split(Mutation.of(update.table(), half)));
+    }
 
     /**
      * Returns the data that must be written to a replica to bring it up to date.

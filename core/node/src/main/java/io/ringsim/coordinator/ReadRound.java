@@ -2,6 +2,7 @@ package io.ringsim.coordinator;
 
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.data.Mutation;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.NodeId;
 import java.util.List;
@@ -21,6 +22,11 @@ interface ReadRound {
     /** Returns a copy that includes the replica's response. */
     ReadRound withResponse(NodeId replica, StorageMessage.Response response);
 
+    /** Returns a copy in which a rejection counts as the replica's response, or empty if no retry can avoid the rejection. */
+    default Optional<ReadRound> withRejection(NodeId replica, Rejection reason) {
+        return Optional.empty();
+    }
+
     /** Returns a copy in which the replica has no data, so that its repairs are the whole result. */
     ReadRound withEmptyResponse(NodeId replica);
 
@@ -38,6 +44,7 @@ interface ReadRound {
      *
      * @param outcome the reply to the client
      * @param repairs the read repair mutations for each stale replica
+     * @param next the round that follows the repairs, if the outcome is not complete yet
      */
-    record Merged(ReadOutcome outcome, SortedMap<NodeId, List<Mutation>> repairs) {}
+    record Merged(ReadOutcome outcome, SortedMap<NodeId, List<Mutation>> repairs, Optional<ReadRound> next) {}
 }

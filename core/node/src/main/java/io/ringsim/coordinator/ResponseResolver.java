@@ -47,8 +47,10 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
      * Returns true if this is a short read, that is, the merged result may be missing rows. This happens when a replica
      * stopped at the limit and other replicas have tombstones for some of its rows, so that rows beyond its limit
      * belong in the result. [service/reads/ShortReadProtection]
+     *
+     * @param limit the number of live rows that the client needs
      */
-    boolean isShortRead(long nowSeconds) {
+    boolean isShortRead(int limit, long nowSeconds) {
         if (byReplica.size() == 1) {
             return false; // Only the tombstones of another replica can remove rows.
         }
@@ -64,7 +66,7 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
         long confirmedRows = merge().rows().stream()
                 .filter(row -> row.isLive(nowSeconds) && order.compare(row, ends.get(0)) <= 0)
                 .count();
-        return confirmedRows < query.limit();
+        return confirmedRows < limit;
     }
 
     /**
@@ -108,10 +110,13 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
                 merged.rangeTombstones());
     }
 
-    /** Returns an empty resolver for the same query with the limit doubled, to retry a short read. */
-    ResponseResolver withDoubledLimit() {
-        int limit = query.limit() > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : 2 * query.limit();
-        return empty(query.withLimit(limit), table);
+    /**
+     * Returns an empty resolver for the same query with a higher limit, to retry a short read. The limit doubles at
+     * least. A stale replica may have a live row for each deleted one, so the limit also covers all merged rows.
+     */
+    ResponseResolver withRaisedLimit() {
+        int doubled = query.limit() > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : 2 * query.limit();
+        return empty(query.withLimit(Math.max(doubled, merge().rowCount() + 1)), table);
     }
 
     /** Returns a read repair mutation for each replica that is missing some of the merged data. */

@@ -39,7 +39,7 @@ public record RingFormat(int agreed, List<Upgraded> upgraded) {
 
     /** Returns the newest format that this release understands. Raise it with each change of a format. */
     public static int supported() {
-        return 1;
+        return 2;
     }
 
     /** Returns why a release cannot take part in a ring, with the remedy. */

@@ -124,6 +124,10 @@ public interface Maintenance {
         public Validate(KeyspaceRanges ranges, ActorRef<? super Validation> replyTo) {
             this(ranges, List.of(), Collections.emptySortedMap(), replyTo);
         }
+
+        public boolean includes(TableId table) {
+            return tables.isEmpty() || tables.contains(table);
+        }
     }
 
     /** Requests what a repair of the ranges must know of this replica. Does not use the disk. */

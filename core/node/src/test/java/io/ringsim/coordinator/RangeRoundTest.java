@@ -70,7 +70,7 @@ class RangeRoundTest {
         var found = new ArrayList<String>();
         for (var next = Optional.of(query); next.isPresent(); ) {
             var asked = next.get();
-            ReadRound round = RangeRound.first(asked, TABLE);
+            ReadRound round = RangeRound.first(asked, asked.limit(), TABLE);
             for (var replica : replicas.entrySet()) {
                 var request = (StorageMessage.ReadRange) round.request(1);
                 round = round.withResponse(

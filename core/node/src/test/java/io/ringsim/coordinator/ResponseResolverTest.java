@@ -125,8 +125,8 @@ class ResponseResolverTest {
             boolean reversed = random.nextBoolean();
             int limit = 1 + random.nextInt(4);
             var answers = ask(replicas, ResponseResolver.empty(query(limit, reversed), TABLE));
-            while (answers.isShortRead(0)) {
-                answers = ask(replicas, answers.withDoubledLimit());
+            while (answers.isShortRead(limit, 0)) {
+                answers = ask(replicas, answers.withRaisedLimit());
                 rounds++;
             }
 

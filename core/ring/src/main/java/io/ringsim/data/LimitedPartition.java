@@ -2,7 +2,9 @@ package io.ringsim.data;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A partition truncated after the last row that a query's limits allow. Immutable.
@@ -11,9 +13,12 @@ import java.util.List;
  * @param liveRows the number of live rows in {@code partition}
  * @param tombstones the number of tombstones scanned
  * @param bytes the size of the content, with an overhead for each row and cell
+ * @param last the clustering up to which the partition was read, if it was truncated. It may be the bound of a range
+ *     tombstone
  * @param isCut whether reading stopped at the byte limit, although the row limit was not reached and content remained
  */
-public record LimitedPartition(Partition partition, int liveRows, int tombstones, long bytes, boolean isCut) {
+public record LimitedPartition(
+        Partition partition, int liveRows, int tombstones, long bytes, Optional<Bytes> last, boolean isCut) {
     /** The bytes that a row, a cell or a tombstone counts for in addition to its data. */
     private static final int OVERHEAD = 24;
 
@@ -25,17 +30,27 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
      * @param limit the maximum number of live rows
      * @param maxBytes the size after which no further row is taken
      * @param nowSeconds the current time, in seconds since the epoch
+     * @param order the clustering comparator of the table
      */
     public static LimitedPartition of(
-            UnfilteredRows source, List<Bytes> columns, int limit, long maxBytes, long nowSeconds) {
+            UnfilteredRows source,
+            List<Bytes> columns,
+            int limit,
+            long maxBytes,
+            long nowSeconds,
+            Comparator<Bytes> order) {
         var content = new ArrayList<Unfiltered>();
         int liveRows = 0;
         int tombstones = source.deletion().isLive() ? 0 : 1;
         var openDeletion = Deletion.LIVE;
         long bytes = source.key().bytes().size() + sizeOf(source.staticRow());
         boolean isCut = false;
-        while (!isCut && source.hasNext()) {
+        while (liveRows < limit && source.hasNext()) {
             var next = source.next();
+            isCut = bytes >= maxBytes && canEndBefore(next.position(), content, order);
+            if (isCut) {
+                break;
+            }
             if (next instanceof RangeTombstoneMarker marker) {
                 openDeletion = source.isReversed() ? marker.before() : marker.after();
                 content.add(marker);
@@ -49,25 +64,26 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
             tombstones += countTombstones(row, nowSeconds);
             liveRows += row.isLive(nowSeconds) ? 1 : 0;
             bytes += sizeOf(row);
-            if (liveRows == limit) {
-                break;
-            }
-            isCut = bytes >= maxBytes && canEndEarly(source, liveRows, nowSeconds) && source.hasNext();
         }
 
-        boolean isTruncated = liveRows == limit || isCut;
-        if (isTruncated && !openDeletion.isLive()) {
-            content.add(closingMarker((Row) content.get(content.size() - 1), openDeletion, source.isReversed()));
+        var last = liveRows == limit || isCut
+                ? Optional.of(content.get(content.size() - 1).position().clustering())
+                : Optional.<Bytes>empty();
+        if (last.isPresent() && !openDeletion.isLive()) {
+            content.add(closingMarker(last.get(), openDeletion, source.isReversed()));
         }
-        return new LimitedPartition(toPartition(source, content, columns), liveRows, tombstones, bytes, isCut);
+        return new LimitedPartition(toPartition(source, content, columns), liveRows, tombstones, bytes, last, isCut);
     }
 
     /**
-     * Returns whether the byte limit may end the partition at this point. A partition with a live static row must first
-     * yield a live row, because it would otherwise be mistaken for a partition that has only static data.
+     * Returns whether the byte limit may end the content before a position. The next read resumes after a clustering, so
+     * a row stays together with the markers on both of its sides. A first marker may only repeat where this read resumed.
      */
-    private static boolean canEndEarly(UnfilteredRows source, int liveRows, long nowSeconds) {
-        return liveRows > 0 || !source.staticRow().isLive(nowSeconds);
+    private static boolean canEndBefore(Position next, List<Unfiltered> content, Comparator<Bytes> order) {
+        boolean hasAdvanced = content.size() > 1 || (content.size() == 1 && content.get(0) instanceof Row);
+        return hasAdvanced
+                && !next.isEdge()
+                && order.compare(content.get(content.size() - 1).position().clustering(), next.clustering()) != 0;
     }
 
     /** Builds the partition from content in reading order. */
@@ -88,11 +104,11 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
         return row.dataSize() + OVERHEAD * (1L + row.size());
     }
 
-    /** Returns the marker that closes a range tombstone that is still open after the last row. */
-    private static RangeTombstoneMarker closingMarker(Row last, Deletion openDeletion, boolean reversed) {
+    /** Returns the marker that closes a range tombstone that is still open after the last clustering. */
+    private static RangeTombstoneMarker closingMarker(Bytes last, Deletion openDeletion, boolean reversed) {
         return reversed
-                ? new RangeTombstoneMarker(Position.before(last.clustering()), Deletion.LIVE, openDeletion)
-                : new RangeTombstoneMarker(Position.after(last.clustering()), openDeletion, Deletion.LIVE);
+                ? new RangeTombstoneMarker(Position.before(last), Deletion.LIVE, openDeletion)
+                : new RangeTombstoneMarker(Position.after(last), openDeletion, Deletion.LIVE);
     }
 
     private static int countTombstones(Row row, long nowSeconds) {
@@ -100,6 +116,6 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
         for (int i = 0; i < row.size(); i++) {
             count += row.cell(i).isLive(nowSeconds) ? 0 : 1;
         }
-        return count;
+        return count == 0 && !row.isLive(nowSeconds) ? 1 : count;
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data of one partition of a table: a partition deletion, a static row, sorted rows and range tombstones.
@@ -106,7 +107,7 @@ public final class Partition {
             if (next instanceof Row row) {
                 rows.add(row);
             } else if (next instanceof RangeTombstoneMarker marker) {
-                if (marker.closes()) {
+                if (marker.closes() && !marker.position().equals(rangeStart)) {
                     ranges.add(new RangeTombstone(new Slice(rangeStart, marker.position()), marker.before()));
                 }
                 rangeStart = marker.position();
@@ -243,7 +244,7 @@ public final class Partition {
         var order = table.comparator();
         int from = rows.indexOf(slice.from(), order);
         int to = rows.indexOf(slice.to(), order);
-        var markers = ranges.isEmpty() ? List.<RangeTombstoneMarker>of() : ranges.markers(slice, order);
+        var markers = ranges.markers(slice, reversed, order);
         return new UnfilteredRows(
                 key,
                 deletion,
@@ -260,17 +261,16 @@ public final class Partition {
     /** Merges the rows and range tombstone markers into one sorted sequence. */
     private static final class SliceIterator implements Iterator<Unfiltered> {
         private final RowTree rows;
-        private final List<RangeTombstoneMarker> markers;
+        private final Iterator<RangeTombstoneMarker> markers;
         private final int step;
         private final Comparator<Bytes> order;
         private int rowIndex;
         private int rowsLeft;
-        private int markerIndex;
-        private int markersLeft;
+        private @Nullable RangeTombstoneMarker nextMarker;
 
         private SliceIterator(
                 RowTree rows,
-                List<RangeTombstoneMarker> markers,
+                Iterator<RangeTombstoneMarker> markers,
                 int from,
                 int to,
                 boolean reversed,
@@ -281,13 +281,12 @@ public final class Partition {
             this.order = order;
             this.rowIndex = reversed ? to - 1 : from;
             this.rowsLeft = to - from;
-            this.markerIndex = reversed ? markers.size() - 1 : 0;
-            this.markersLeft = markers.size();
+            this.nextMarker = markers.hasNext() ? markers.next() : null;
         }
 
         @Override
         public boolean hasNext() {
-            return rowsLeft > 0 || markersLeft > 0;
+            return rowsLeft > 0 || nextMarker != null;
         }
 
         @Override
@@ -295,25 +294,20 @@ public final class Partition {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            if (isRowNext()) {
+            var marker = nextMarker;
+            if (marker == null || isRowBefore(marker)) {
                 var next = rows.get(rowIndex);
                 rowIndex += step;
                 rowsLeft--;
                 return next;
             }
-            var next = markers.get(markerIndex);
-            markerIndex += step;
-            markersLeft--;
-            return next;
+            nextMarker = markers.hasNext() ? markers.next() : null;
+            return marker;
         }
 
-        private boolean isRowNext() {
-            if (markersLeft == 0 || rowsLeft == 0) {
-                return markersLeft == 0;
-            }
-            var rowPosition = rows.get(rowIndex).position();
+        private boolean isRowBefore(RangeTombstoneMarker marker) {
             // The step is -1 in a reversed read, which inverts the comparison.
-            return step * rowPosition.compareTo(markers.get(markerIndex).position(), order) < 0;
+            return rowsLeft > 0 && step * rows.get(rowIndex).position().compareTo(marker.position(), order) < 0;
         }
     }
 

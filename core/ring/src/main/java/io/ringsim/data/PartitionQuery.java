@@ -2,6 +2,7 @@ package io.ringsim.data;
 
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A query for rows of a single partition. Immutable.
@@ -89,8 +90,25 @@ public record PartitionQuery(
      * @param clustering the clustering of the last row read
      */
     public Optional<PartitionQuery> resumeAfter(Bytes clustering, TableMetadata metadata) {
-        var order = metadata.comparator();
-        var remaining = reversed ? Slice.before(slices, clustering, order) : Slice.after(slices, clustering, order);
+        return reversed
+                ? between(Position.BOTTOM, Position.before(clustering), metadata)
+                : between(Position.after(clustering), Position.TOP, metadata);
+    }
+
+    /**
+     * {@return the query for the rows up to and including a row in reading order, or empty if no slice remains}
+     *
+     * @param clustering the clustering of the last row to read
+     */
+    @API(status = API.Status.INTERNAL)
+    public Optional<PartitionQuery> upTo(Bytes clustering, TableMetadata metadata) {
+        return reversed
+                ? between(Position.before(clustering), Position.TOP, metadata)
+                : between(Position.BOTTOM, Position.after(clustering), metadata);
+    }
+
+    private Optional<PartitionQuery> between(Position start, Position end, TableMetadata metadata) {
+        var remaining = Slice.between(slices, start, end, metadata.comparator());
         return remaining.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new PartitionQuery(table, key, remaining, columns, reversed, limit, nowSeconds));

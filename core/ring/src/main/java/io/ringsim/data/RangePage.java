@@ -48,13 +48,14 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
 
             int rowLimit = Math.min(partitionLimit, query.limit() - rows);
             var slices = query.slicesOf(key, table);
+            var selected = slices.equals(ALL_ROWS) ? content : content.restrictTo(slices, table.comparator());
             var limited = LimitedPartition.of(
-                    rowsIn(slices, content, table), query.columns(), rowLimit, MAX_BYTES - bytes, nowSeconds);
-            var partition = clipTombstones(slices, limited.partition(), table);
+                    selected, query.columns(), rowLimit, MAX_BYTES - bytes, nowSeconds, table.comparator());
+            var partition = limited.partition();
             if (!partition.isEmpty()) {
                 bytes += limited.bytes();
                 partitions.add(partition);
-                boolean hasNoLiveRows = limited.liveRows() == 0 && rowsInEarlierPages == 0;
+                boolean hasNoLiveRows = limited.liveRows() == 0 && rowsInEarlierPages == 0 && !limited.isCut();
                 rowsOfLast = hasNoLiveRows && staticRowCounts(partition, query, nowSeconds) ? 1 : limited.liveRows();
                 rows += rowsOfLast;
             }
@@ -65,7 +66,7 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
                 // reached the per-partition limit is finished.
                 boolean isCutByPageRowLimit = limited.liveRows() == rowLimit && rowLimit < partitionLimit;
                 var end = limited.isCut() || isCutByPageRowLimit
-                        ? afterLastRow(key, partition, rowsInEarlierPages + limited.liveRows())
+                        ? new RangeQuery.PagingPosition(key, limited.last(), rowsInEarlierPages + limited.liveRows())
                         : RangeQuery.PagingPosition.after(key);
                 return new RangePage(partitions, rows, rowsOfLast, Optional.of(end));
             }
@@ -74,39 +75,10 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
     }
 
     /**
-     * Returns the partition without the rows outside the slices. The rows are skipped during iteration, because the
-     * whole partition may be larger than the heap.
-     */
-    private static UnfilteredRows rowsIn(List<Slice> slices, UnfilteredRows partition, TableMetadata table) {
-        if (slices.equals(ALL_ROWS)) {
-            return partition;
-        }
-        return partition.filterRows(clustering ->
-                slices.stream().anyMatch(slice -> slice.contains(Row.empty(clustering), table.comparator())));
-    }
-
-    /** Restricts the range tombstones to the slices. */
-    private static Partition clipTombstones(List<Slice> slices, Partition partition, TableMetadata table) {
-        if (slices.equals(ALL_ROWS) || partition.rangeTombstones().isEmpty()) {
-            return partition;
-        }
-        return slices.isEmpty()
-                ? Partition.of(partition.key(), partition.deletion(), partition.staticRow(), List.of(), List.of())
-                : Partition.of(UnfilteredRows.concat(slices.stream()
-                        .map(slice -> partition.read(slice, /* reversed= */ false, table))
-                        .toList()));
-    }
-
-    /**
      * Returns whether a partition without live rows counts as one row of the page. It does if its static row is live
      * and the query does not restrict the clustering.
      */
     private static boolean staticRowCounts(Partition partition, RangeQuery query, long nowSeconds) {
         return query.slices().equals(ALL_ROWS) && partition.staticRow().isLive(nowSeconds);
-    }
-
-    private static RangeQuery.PagingPosition afterLastRow(Key key, Partition partition, int liveRowsRead) {
-        var lastRow = partition.row(partition.rowCount() - 1);
-        return new RangeQuery.PagingPosition(key, Optional.of(lastRow.clustering()), liveRowsRead);
     }
 }

@@ -5,6 +5,7 @@ import io.ringsim.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A paged query for the rows of a token range, in token order. A page also ends once it has about
@@ -162,12 +163,14 @@ public record RangeQuery(
         return remainingRanges;
     }
 
-    /** Returns the queried slices of a partition, without the rows that the previous page returned. */
-    List<Slice> slicesOf(Key key, TableMetadata metadata) {
-        return after.filter(last -> last.key().equals(key))
+    /** {@return the queried slices of a partition, without the rows that the previous page returned} May be empty. */
+    @API(status = API.Status.INTERNAL)
+    public List<Slice> slicesOf(Key key, TableMetadata metadata) {
+        var start = after.filter(last -> last.key().equals(key))
                 .flatMap(PagingPosition::clustering)
-                .map(last -> Slice.after(slices, last, metadata.comparator()))
-                .orElse(slices);
+                .map(Position::after)
+                .orElse(Position.BOTTOM);
+        return Slice.between(slices, start, Position.TOP, metadata.comparator());
     }
 
     /** {@return the number of live rows that earlier pages returned from a partition} */

@@ -1,134 +1,152 @@
 package io.ringsim.data;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The range tombstones of a partition, sorted and non-overlapping. */
-record RangeTombstones(List<RangeTombstone> ranges) {
-    static final RangeTombstones NONE = new RangeTombstones(List.of());
+record RangeTombstones(RangeTree ranges) {
+    static final RangeTombstones NONE = new RangeTombstones(RangeTree.EMPTY);
 
-    RangeTombstones {
-        ranges = List.copyOf(ranges);
+    RangeTombstones(List<RangeTombstone> sorted) {
+        this(RangeTree.copyOf(sorted));
     }
 
     boolean isEmpty() {
         return ranges.isEmpty();
     }
 
-    /** Merges two lists of range tombstones. Where they overlap, the newer deletion wins. */
-    RangeTombstones merge(RangeTombstones other, Comparator<Bytes> order) {
-        if (isEmpty() || other.isEmpty()) {
-            return isEmpty() ? other : this;
+    /**
+     * Merges the tombstones of an update into these. Where they overlap, the newer deletion wins. Visits only the
+     * tombstones that the update overlaps or touches.
+     */
+    RangeTombstones merge(RangeTombstones update, Comparator<Bytes> order) {
+        if (isEmpty() || update.isEmpty()) {
+            return isEmpty() ? update : this;
         }
-        var merged = new ArrayList<RangeTombstone>();
-        int leftIndex = 0;
-        int rightIndex = 0;
-        var mergedUpTo = Position.BOTTOM;
-        while (leftIndex < ranges.size() || rightIndex < other.ranges.size()) {
-            var left = leftIndex < ranges.size() ? ranges.get(leftIndex) : null;
-            var right = rightIndex < other.ranges.size() ? other.ranges.get(rightIndex) : null;
-            var segment = nextSegment(mergedUpTo, order, left, right);
-            append(merged, segment, order);
-            mergedUpTo = segment.slice().to();
-            if (left != null && left.slice().to().compareTo(mergedUpTo, order) <= 0) {
-                leftIndex++;
+        var merged = ranges;
+        for (var range : update.ranges) {
+            if (range.slice().isEmpty(order)) {
+                continue;
             }
-            if (right != null && right.slice().to().compareTo(mergedUpTo, order) <= 0) {
-                rightIndex++;
-            }
+            int from = indexOfFirst(
+                    merged, slice -> slice.to().compareTo(range.slice().from(), order) >= 0);
+            int to = indexOfFirst(
+                    merged, slice -> slice.from().compareTo(range.slice().to(), order) > 0);
+            merged = merged.replace(from, to, overlay(merged.subList(from, to), range, order));
         }
         return new RangeTombstones(merged);
     }
 
-    /**
-     * Returns the next piece of the merged result: the first slice at or after {@code mergedUpTo} that one of the
-     * tombstones covers, with the newest deletion that covers it. The slice ends at the next position where one of the
-     * tombstones starts or ends.
-     *
-     * @param heads the first tombstone of each list that has not been merged completely; null for an exhausted list
-     */
-    private static RangeTombstone nextSegment(
-            Position mergedUpTo, Comparator<Bytes> order, @Nullable RangeTombstone... heads) {
-        var from = Position.TOP;
-        for (var tombstone : heads) {
-            if (tombstone != null) {
-                from = min(from, max(tombstone.slice().from(), mergedUpTo, order), order);
-            }
+    /** Returns the sorted and non-overlapping result of adding a tombstone to those that it overlaps or touches. */
+    private static List<RangeTombstone> overlay(
+            List<RangeTombstone> existing, RangeTombstone added, Comparator<Bytes> order) {
+        var merged = new ArrayList<RangeTombstone>();
+        var mergedUpTo = added.slice().from();
+        for (var range : existing) {
+            var from = max(range.slice().from(), mergedUpTo, order);
+            var to = min(range.slice().to(), added.slice().to(), order);
+            append(merged, range.slice().from(), from, range.deletion(), order);
+            append(merged, mergedUpTo, from, added.deletion(), order);
+            append(merged, from, to, range.deletion().max(added.deletion()), order);
+            append(merged, to, range.slice().to(), range.deletion(), order);
+            mergedUpTo = to;
         }
-
-        var to = Position.TOP;
-        var deletion = Deletion.LIVE;
-        for (var tombstone : heads) {
-            if (tombstone != null && tombstone.slice().from().compareTo(from, order) <= 0) {
-                deletion = deletion.max(tombstone.deletion());
-                to = min(to, tombstone.slice().to(), order);
-            } else if (tombstone != null) {
-                to = min(to, tombstone.slice().from(), order);
-            }
-        }
-        return new RangeTombstone(new Slice(from, to), deletion);
+        append(merged, mergedUpTo, added.slice().to(), added.deletion(), order);
+        return merged;
     }
 
-    /** Appends a tombstone, or extends the last one if the two are adjacent and have the same deletion. */
-    private static void append(List<RangeTombstone> list, RangeTombstone next, Comparator<Bytes> order) {
-        if (!list.isEmpty()) {
-            var last = list.get(list.size() - 1);
-            if (last.deletion().equals(next.deletion())
-                    && last.slice().to().compareTo(next.slice().from(), order) == 0) {
-                list.set(
-                        list.size() - 1,
-                        new RangeTombstone(
-                                new Slice(last.slice().from(), next.slice().to()), next.deletion()));
-                return;
+    /** Appends a tombstone unless it is empty. Extends the last one if the two are adjacent and have the same deletion. */
+    private static void append(
+            List<RangeTombstone> list, Position from, Position to, Deletion deletion, Comparator<Bytes> order) {
+        if (from.compareTo(to, order) >= 0) {
+            return;
+        }
+        int last = list.size() - 1;
+        boolean extendsLast = last >= 0
+                && list.get(last).deletion().equals(deletion)
+                && list.get(last).slice().to().compareTo(from, order) == 0;
+        var start = extendsLast ? list.remove(last).slice().from() : from;
+        list.add(new RangeTombstone(new Slice(start, to), deletion));
+    }
+
+    /** Searches for the first tombstone whose slice passes a test, which all later ones must pass too. */
+    private static int indexOfFirst(List<RangeTombstone> sorted, Predicate<Slice> test) {
+        int low = 0;
+        int high = sorted.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (test.test(sorted.get(middle).slice())) {
+                high = middle;
+            } else {
+                low = middle + 1;
             }
         }
-        list.add(next);
+        return low;
     }
 
     /** Returns the deletion that covers a position, or {@link Deletion#LIVE} if there is none. */
     Deletion deletionAt(Position position, Comparator<Bytes> order) {
-        int low = 0;
-        int high = ranges.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (ranges.get(middle).slice().to().compareTo(position, order) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low < ranges.size() && ranges.get(low).slice().from().compareTo(position, order) < 0
-                ? ranges.get(low).deletion()
+        int index = indexOfFirst(ranges, slice -> slice.to().compareTo(position, order) >= 0);
+        return index < ranges.size() && ranges.get(index).slice().from().compareTo(position, order) < 0
+                ? ranges.get(index).deletion()
                 : Deletion.LIVE;
     }
 
-    /** Returns the sorted start and end markers of the range tombstones, clipped to the slice. */
-    List<RangeTombstoneMarker> markers(Slice slice, Comparator<Bytes> order) {
-        var markers = new ArrayList<RangeTombstoneMarker>();
-        for (var range : ranges) {
-            var from = max(range.slice().from(), slice.from(), order);
-            var to = min(range.slice().to(), slice.to(), order);
-            if (from.compareTo(to, order) < 0) {
-                openRange(markers, from, range.deletion(), order);
-                markers.add(new RangeTombstoneMarker(to, range.deletion(), Deletion.LIVE));
-            }
+    /** Returns the start and end markers of the range tombstones in reading order, clipped to the slice. They are created lazily. */
+    Iterator<RangeTombstoneMarker> markers(Slice slice, boolean reversed, Comparator<Bytes> order) {
+        if (isEmpty() || slice.isEmpty(order)) {
+            return Collections.emptyIterator();
         }
-        return markers;
+        var overlapping = ranges.subList(
+                indexOfFirst(ranges, range -> range.to().compareTo(slice.from(), order) > 0),
+                indexOfFirst(ranges, range -> range.from().compareTo(slice.to(), order) >= 0));
+        int bounds = 2 * overlapping.size();
+        return IntStream.range(0, bounds)
+                .mapToObj(i -> markerAt(overlapping, reversed ? bounds - 1 - i : i, slice, order))
+                .filter(Optional::isPresent)
+                .map(Optional::get)
+                .iterator();
     }
 
-    /** Adds the start of a range, combined with the end marker of the previous range if the two are adjacent. */
-    private static void openRange(
-            List<RangeTombstoneMarker> markers, Position from, Deletion deletion, Comparator<Bytes> order) {
-        var last = markers.isEmpty() ? null : markers.get(markers.size() - 1);
-        if (last == null || last.position().compareTo(from, order) != 0) {
-            markers.add(new RangeTombstoneMarker(from, Deletion.LIVE, deletion));
-        } else if (last.before().equals(deletion)) {
-            markers.remove(markers.size() - 1); // The previous range continues.
-        } else {
-            markers.set(markers.size() - 1, new RangeTombstoneMarker(from, last.before(), deletion));
+    /**
+     * Returns the marker for a bound of the tombstones: their starts are even, and their ends are odd. Where two
+     * tombstones are adjacent, the start of the second also ends the first.
+     */
+    private static Optional<RangeTombstoneMarker> markerAt(
+            List<RangeTombstone> ranges, int bound, Slice slice, Comparator<Bytes> order) {
+        int index = bound / 2;
+        var range = ranges.get(index);
+        if (range.slice().isEmpty(order)) {
+            return Optional.empty();
         }
+        if (bound % 2 == 1) {
+            var to = min(range.slice().to(), slice.to(), order);
+            return continuesPrevious(ranges, index + 1, order)
+                    ? Optional.empty()
+                    : Optional.of(new RangeTombstoneMarker(to, range.deletion(), Deletion.LIVE));
+        }
+        var from = max(range.slice().from(), slice.from(), order);
+        var before =
+                continuesPrevious(ranges, index, order) ? ranges.get(index - 1).deletion() : Deletion.LIVE;
+        return before.equals(range.deletion())
+                ? Optional.empty()
+                : Optional.of(new RangeTombstoneMarker(from, before, range.deletion()));
+    }
+
+    private static boolean continuesPrevious(List<RangeTombstone> ranges, int index, Comparator<Bytes> order) {
+        return index > 0
+                && index < ranges.size()
+                && ranges.get(index - 1)
+                                .slice()
+                                .to()
+                                .compareTo(ranges.get(index).slice().from(), order)
+                        == 0;
     }
 
     private static Position min(Position a, Position b, Comparator<Bytes> order) {

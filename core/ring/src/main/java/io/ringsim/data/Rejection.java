@@ -1,5 +1,7 @@
 package io.ringsim.data;
 
+import java.util.Optional;
+
 /** The reason why a node did not serve a read or write. {@code toString} returns the message for the client. Immutable. */
 public sealed interface Rejection {
     /**
@@ -51,8 +53,20 @@ public sealed interface Rejection {
      *
      * @param rows the number of live rows that reached the limit
      * @param limit the limit in bytes
+     * @param tombstones the number of tombstones among those rows
+     * @param last the clustering up to which the replica can serve the read, in reading order; empty if it is unknown
      */
-    record ReadTooLarge(int rows, long limit) implements Rejection {
+    record ReadTooLarge(int rows, long limit, int tombstones, Optional<Bytes> last) implements Rejection {
+        /**
+         * Creates the rejection of a replica that does not report where it stopped.
+         *
+         * @param rows the number of live rows that reached the limit
+         * @param limit the limit in bytes
+         */
+        public ReadTooLarge(int rows, long limit) {
+            this(rows, limit, /* tombstones= */ 0, Optional.empty());
+        }
+
         @Override
         public String toString() {
             return "READ_SIZE: the read exceeds " + limit + " bytes after " + rows

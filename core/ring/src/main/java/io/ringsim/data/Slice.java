@@ -1,6 +1,6 @@
 package io.ringsim.data;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -24,39 +24,23 @@ public record Slice(Position from, Position to) {
         }
     }
 
-    /** Returns the parts of the slices that come after the given row. */
-    static List<Slice> after(List<Slice> slices, Bytes clustering, ComparatorType order) {
-        var remaining = new ArrayList<Slice>();
-        for (var slice : slices) {
-            var from = Position.after(clustering);
-            from = slice.from().compareTo(from, order) > 0 ? slice.from() : from;
-            if (from.compareTo(slice.to(), order) < 0) {
-                remaining.add(new Slice(from, slice.to()));
-            }
-        }
-        return remaining;
+    /** Returns the parts of the slices that lie between two positions. */
+    static List<Slice> between(List<Slice> slices, Position start, Position end, Comparator<Bytes> order) {
+        return slices.stream()
+                .map(slice -> new Slice(
+                        slice.from().compareTo(start, order) > 0 ? slice.from() : start,
+                        slice.to().compareTo(end, order) < 0 ? slice.to() : end))
+                .filter(slice -> !slice.isEmpty(order))
+                .toList();
     }
 
-    /** Returns the parts of the slices that come before the given row. */
-    static List<Slice> before(List<Slice> slices, Bytes clustering, ComparatorType order) {
-        var remaining = new ArrayList<Slice>();
-        for (var slice : slices) {
-            var to = Position.before(clustering);
-            to = slice.to().compareTo(to, order) < 0 ? slice.to() : to;
-            if (slice.from().compareTo(to, order) < 0) {
-                remaining.add(new Slice(slice.from(), to));
-            }
-        }
-        return remaining;
+    boolean isEmpty(Comparator<Bytes> order) {
+        return from.compareTo(to, order) >= 0;
     }
 
     /** Returns whether the slice starts just before a clustering and ends just after the same clustering. */
     boolean isSingleRow() {
         return from.side() == -1 && to.side() == 1 && from.clustering().equals(to.clustering());
-    }
-
-    boolean contains(Row row, ComparatorType order) {
-        return from.compareTo(row.position(), order) < 0 && row.position().compareTo(to, order) < 0;
     }
 
     /** {@return the slice that contains exactly one row} */

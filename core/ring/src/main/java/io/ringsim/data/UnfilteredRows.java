@@ -2,10 +2,10 @@ package io.ringsim.data;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -130,19 +130,52 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
                 key, purge.apply(deletion), staticRow.purge(purge), reversed, new Purged(this, purge));
     }
 
-    /** Returns an iterator without the rows whose clustering fails a test. Those rows are not loaded. */
-    UnfilteredRows filterRows(Predicate<Bytes> isWanted) {
+    /**
+     * Restricts a forward iterator to sorted, non-empty slices. The rows outside them are not loaded, and the range
+     * tombstones are clipped.
+     */
+    UnfilteredRows restrictTo(List<Slice> slices, Comparator<Bytes> order) {
         return new UnfilteredRows(key, deletion, staticRow, reversed, new LookAhead() {
+            private @Nullable Unfiltered head;
+            private Deletion openDeletion = Deletion.LIVE;
+            private int sliceIndex;
+            private boolean isInside;
+
             @Override
             @Nullable
             Unfiltered computeNext() {
-                while (content.hasNext()) {
-                    var next = content.next();
-                    if (!(next instanceof RowData row) || isWanted.test(row.clustering())) {
-                        return next;
-                    }
+                Unfiltered next = null;
+                while (next == null && sliceIndex < slices.size()) {
+                    head = head == null && content.hasNext() ? content.next() : head;
+                    var slice = slices.get(sliceIndex);
+                    next = isInside ? takeOrLeave(slice.to()) : skipOrEnter(slice.from());
                 }
-                return null;
+                return next;
+            }
+
+            private @Nullable Unfiltered skipOrEnter(Position start) {
+                if (head != null && head.position().compareTo(start, order) <= 0) {
+                    takeHead();
+                    return null;
+                }
+                isInside = true;
+                return openDeletion.isLive() ? null : new RangeTombstoneMarker(start, Deletion.LIVE, openDeletion);
+            }
+
+            private @Nullable Unfiltered takeOrLeave(Position end) {
+                if (head != null && head.position().compareTo(end, order) < 0) {
+                    return takeHead();
+                }
+                isInside = false;
+                sliceIndex++;
+                return openDeletion.isLive() ? null : new RangeTombstoneMarker(end, openDeletion, Deletion.LIVE);
+            }
+
+            private @Nullable Unfiltered takeHead() {
+                var taken = head;
+                head = null;
+                openDeletion = taken instanceof RangeTombstoneMarker marker ? marker.after() : openDeletion;
+                return taken;
             }
         });
     }

@@ -108,6 +108,12 @@ public enum Improvement {
      */
     BOUNDED_SPECULATION,
     /**
+     * A read continues past any number of tombstones, until its timeout.
+     *
+     * <p>A read fails after 100,000 tombstones.
+     */
+    READS_PAST_TOMBSTONES,
+    /**
      * A stream session uses credit-based flow control, and retries a corrupt file.
      *
      * <p>Each version has its own protocol. Since 3.0, a corrupt file fails the session (CASSANDRA-10992).
@@ -151,6 +157,12 @@ public enum Improvement {
      * <p>The validation fails until the operator has scrubbed or removed the SSTable.
      */
     REFETCHES_CORRUPT_TABLES,
+    /**
+     * A repair session that fails on a file or a disk is repeated for each of its tables, so that the others are repaired.
+     *
+     * <p>The session fails as a whole.
+     */
+    REPAIRS_TABLES_SEPARATELY,
     /**
      * A repair fails if a replica is silent for 150 s, or takes three hours to validate a range. A stream session fails
      * after 10 minutes without progress, unless the socket timeout is longer.

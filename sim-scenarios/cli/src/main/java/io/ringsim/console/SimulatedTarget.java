@@ -202,7 +202,8 @@ public final class SimulatedTarget implements Target {
                 /* pagingState= */ Optional.empty(),
                 /* timestamp= */ Optional.empty(),
                 timestamps,
-                /* login= */ Optional.empty());
+                /* login= */ Optional.empty(),
+                ring.settings().requests().tombstoneFailureThreshold());
     }
 
     private RequestTrace startTrace(String text) {

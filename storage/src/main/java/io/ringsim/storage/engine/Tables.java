@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The table stores of one node. Tables are created and dropped as the schema changes. Operations on several tables
@@ -311,9 +312,13 @@ public final class Tables {
         });
     }
 
-    /** Flushes all tables of the given keyspaces. */
-    public void flush(List<String> keyspaces, FlushReason reason, Io.Outcome<? super Long> then) {
-        SequentialTableRunner.run(inKeyspaces(keyspaces), (table, next) -> table.flush(reason, next), then);
+    /** Flushes the selected tables of the given keyspaces, so that another table cannot fail the flush. */
+    public void flush(
+            List<String> keyspaces, Predicate<TableId> isSelected, FlushReason reason, Io.Outcome<? super Long> then) {
+        var selected = inKeyspaces(keyspaces).stream()
+                .filter(store -> isSelected.test(store.table().id()))
+                .toList();
+        SequentialTableRunner.run(selected, (table, next) -> table.flush(reason, next), then);
     }
 
     /** Flushes the listed tables that exist. A table that is dropped meanwhile does not fail the flush. */

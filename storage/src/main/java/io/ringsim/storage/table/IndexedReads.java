@@ -3,7 +3,6 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
-import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.UnfilteredRows;
@@ -29,6 +28,8 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
     private static final int BATCH_SIZE = 128;
 
     private final TableStore store;
+    private final PartitionReads reads;
+    private final Snapshot snapshot;
     private final RangeQuery query;
     private final Candidates candidates;
     private final Tracing trace;
@@ -39,8 +40,16 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
 
     private boolean isIndexMissing;
 
-    private IndexedReads(TableStore store, RangeQuery query, Candidates candidates, Tracing trace) {
+    private IndexedReads(
+            TableStore store,
+            PartitionReads reads,
+            Snapshot snapshot,
+            RangeQuery query,
+            Candidates candidates,
+            Tracing trace) {
         this.store = store;
+        this.reads = reads;
+        this.snapshot = snapshot;
         this.query = query;
         this.candidates = candidates;
         this.trace = trace;
@@ -48,21 +57,26 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
     }
 
     /** Reads a page of the candidates. Scans the range instead if this node does not have the complete index. */
-    static RangePage read(TableStore store, RangeQuery query, Candidates candidates, Tracing trace) throws IOException {
+    static RangePage read(
+            TableStore store, PartitionReads reads, RangeQuery query, Candidates candidates, Tracing trace)
+            throws IOException {
         if (trace.isEnabled()) {
             var source = candidates instanceof Candidates.Indexed lookup
                     ? " using index " + lookup.index().name()
                     : " for the index matches of all replicas";
             trace.step("Executing read on " + store.table().id() + source);
         }
-        var reads = new IndexedReads(store, query, candidates, trace);
-        var page = RangePage.of(reads, query, store.table(), query.nowSeconds().orElseGet(store::nowSeconds));
-        if (reads.isIndexMissing) {
-            Probe.INDEX_INCOMPLETE.reach();
-            trace.step("Index is not built yet; scanning the range");
-            return RangeReads.read(store, query);
+        try (var snapshot = Snapshot.of(store)) {
+            var partitions = new IndexedReads(store, reads, snapshot, query, candidates, trace);
+            var page = RangePage.of(
+                    partitions, query, store.table(), query.nowSeconds().orElseGet(store::nowSeconds));
+            if (!partitions.isIndexMissing) {
+                return page;
+            }
         }
-        return page;
+        Probe.INDEX_INCOMPLETE.reach();
+        trace.step("Index is not built yet; scanning the range");
+        return RangeReads.read(store, reads, query);
     }
 
     @Override
@@ -134,22 +148,12 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        var key = pendingKeys.remove();
-        var wholeQuery = new PartitionQuery(
-                query.table(),
-                key,
-                query.slices(),
-                query.columns(),
-                /* reversed= */ false,
-                query.limit(),
-                query.nowSeconds());
-        // If the previous page ended inside this partition, continue after its last row.
-        var resumedQuery = query.after()
-                .filter(position -> position.key().equals(key))
-                .flatMap(RangeQuery.PagingPosition::clustering)
-                .flatMap(clustering -> wholeQuery.resumeAfter(clustering, store.table()));
+        if (trace.isEnabled()) {
+            trace.step(
+                    "Executing single-partition query on " + store.table().id().table());
+        }
         try {
-            return store.read(resumedQuery.orElse(wholeQuery), trace).read(store.table());
+            return reads.readForPage(snapshot, pendingKeys.remove(), query, trace);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

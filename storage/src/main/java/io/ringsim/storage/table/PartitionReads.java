@@ -7,6 +7,7 @@ import io.ringsim.data.LazyRow;
 import io.ringsim.data.LimitedPartition;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
@@ -121,6 +122,14 @@ final class PartitionReads {
         }
     }
 
+    /** Returns the part of a partition that a page of a range read needs. It is read lazily, without any limit. */
+    UnfilteredRows readForPage(Snapshot snapshot, Key key, RangeQuery query, Tracing trace) throws IOException {
+        var slices = query.slicesOf(key, table);
+        // If no rows remain, the page still needs the static row and the partition deletion.
+        return readAllSources(snapshot, key, slices.isEmpty() ? query.slices() : slices, /* reversed= */ false, trace)
+                .purge(store.readPurge(key, query.nowSeconds().orElseGet(store::nowSeconds)));
+    }
+
     Partition readUnpurged(Key key) throws IOException {
         try (var snapshot = Snapshot.of(store)) {
             return Partition.of(readAllSources(snapshot, key, List.of(Slice.ALL), /* reversed= */ false, Tracing.NONE));
@@ -130,9 +139,15 @@ final class PartitionReads {
     private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace) throws RejectedException {
         long now = nowSeconds(query);
         var limited = LimitedPartition.of(
-                rows.purge(store.readPurge(rows.key(), now)), query.columns(), query.limit(), maxReadBytes, now);
+                rows.purge(store.readPurge(rows.key(), now)),
+                query.columns(),
+                query.limit(),
+                maxReadBytes,
+                now,
+                table.comparator());
         if (limited.isCut()) {
-            throw new RejectedException(new Rejection.ReadTooLarge(limited.liveRows(), maxReadBytes));
+            throw new RejectedException(
+                    new Rejection.ReadTooLarge(limited.liveRows(), maxReadBytes, limited.tombstones(), limited.last()));
         }
         if (trace.isEnabled()) {
             trace.step("Read " + limited.liveRows() + " live rows and " + limited.tombstones() + " tombstone cells");
@@ -155,7 +170,8 @@ final class PartitionReads {
         try (var snapshot = Snapshot.of(store)) {
             trace.step("Acquiring sstable references");
             var rows = readAllSources(snapshot, key, List.of(Slice.ALL), /* reversed= */ false, trace);
-            var whole = LimitedPartition.of(rows, List.of(), Integer.MAX_VALUE, MAX_READ_BYTES, store.nowSeconds());
+            var whole = LimitedPartition.of(
+                    rows, List.of(), Integer.MAX_VALUE, MAX_READ_BYTES, store.nowSeconds(), table.comparator());
             if (whole.isCut()) {
                 return Optional.empty();
             }

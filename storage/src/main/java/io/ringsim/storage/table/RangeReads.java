@@ -11,6 +11,7 @@ import io.ringsim.data.Slice;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.Tracing;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
@@ -50,14 +51,19 @@ final class RangeReads {
     }
 
     /** Reads one page that is limited by the number of rows, and may start inside a partition. */
-    static RangePage read(TableStore store, RangeQuery query) throws IOException {
+    static RangePage read(TableStore store, PartitionReads reads, RangeQuery query) throws IOException {
         try (var snapshot = Snapshot.of(store)) {
             var parts = new ArrayList<Iterator<UnfilteredRows>>();
             for (var range : query.remainingRanges()) {
-                var from = query.after()
-                        .filter(last -> range.contains(last.key().token()))
-                        .map(last -> new Start(last.key(), last.clustering().isPresent()));
-                parts.add(partitions(store, snapshot, List.of(range), from));
+                var last = query.after()
+                        .filter(position -> range.contains(position.key().token()));
+                if (last.flatMap(RangeQuery.PagingPosition::clustering).isPresent()) {
+                    // A scan would read the partition from its first row again.
+                    parts.add(List.of(reads.readForPage(snapshot, last.get().key(), query, Tracing.NONE))
+                            .iterator());
+                }
+                parts.add(
+                        partitions(store, snapshot, List.of(range), last.map(position -> Start.after(position.key()))));
             }
             long now = query.nowSeconds().orElseGet(store::nowSeconds);
             return RangePage.of(
@@ -75,7 +81,8 @@ final class RangeReads {
                         List.of(),
                         scan.rows(),
                         Long.MAX_VALUE,
-                        store.nowSeconds())
+                        store.nowSeconds(),
+                        store.table().comparator())
                 .partition();
         if (!partition.isEmpty()) {
             page.add(partition);

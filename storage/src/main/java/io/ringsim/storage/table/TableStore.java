@@ -233,8 +233,8 @@ public final class TableStore {
     private RangePage readPage(RangeQuery query, Tracing trace) throws IOException {
         var candidates = query.candidates();
         var page = candidates.isPresent()
-                ? IndexedReads.read(this, query, candidates.get(), trace)
-                : RangeReads.read(this, query);
+                ? IndexedReads.read(this, reads, query, candidates.get(), trace)
+                : RangeReads.read(this, reads, query);
         page.partitions().forEach(TableStore::requireReadable);
         return page;
     }

@@ -56,13 +56,14 @@ public record CqlAccessSettings(
     }
 
     /** Describes a server with these settings. Without authentication, it reports Cassandra's default superuser. */
-    CqlServerInfo serverInfo(Supplier<List<Map<String, Object>>> clients) {
+    CqlServerInfo serverInfo(Supplier<List<Map<String, Object>>> clients, int tombstoneThreshold) {
         boolean hasLogins = passwords.isLoginRequired();
         var settings = new TreeMap<String, Object>();
         settings.put("authenticator.class_name", hasLogins ? "PasswordAuthenticator" : "AllowAllAuthenticator");
         if (permissions.isEmpty()) {
             settings.put("authorizer.class_name", hasLogins ? "CassandraAuthorizer" : "AllowAllAuthorizer");
         }
+        settings.put("tombstone_failure_threshold", tombstoneThreshold);
         settings.put("client_encryption_options.enabled", tls.isPresent());
         settings.put("native_transport_max_concurrent_connections", limits.connections());
         settings.put(

@@ -154,7 +154,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         announcedState = state;
         if (processor == null || previousState == null) {
             // This is the node's first state, which the server needs before it can accept clients.
-            var serverInfo = access.serverInfo(clients::describe);
+            var serverInfo = access.serverInfo(clients::describe, settings.tombstoneFailureThreshold());
             processor = new QueryProcessor(getContext().getSystem(), node, clusterInfo, serverInfo, settings, state);
             bind(processor, state);
             return this;

@@ -66,6 +66,7 @@ final class QueryProcessor {
     private final MemoryBudget statementMemory;
     private final ThrottledLog bugLog;
     private final RequestQueue.Shared queues;
+    private final int tombstoneThreshold;
     private CompletableFuture<Boolean> catchUpRequest = CompletableFuture.completedFuture(true);
 
     QueryProcessor(
@@ -80,6 +81,7 @@ final class QueryProcessor {
         this.bugLog = new ThrottledLog(LoggerFactory.getLogger(QueryProcessor.class)::error, Clock.of(system)::nanos);
         this.statementMemory = new MemoryBudget(2 * MemoryBudget.share(system));
         this.clusterInfo = clusterInfo;
+        this.tombstoneThreshold = settings.tombstoneFailureThreshold();
         this.preparer = new StatementPreparer(clusterInfo, server, state);
         // One statement can read and write, so it gets the longest of the timeouts.
         var timeout = Collections.max(
@@ -107,6 +109,10 @@ final class QueryProcessor {
 
     CqlClusterInfo clusterInfo() {
         return clusterInfo;
+    }
+
+    int tombstoneThreshold() {
+        return tombstoneThreshold;
     }
 
     SchemaVersions schemaVersions() {

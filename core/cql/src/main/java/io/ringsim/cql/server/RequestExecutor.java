@@ -253,7 +253,8 @@ final class RequestExecutor {
                 login,
                 nowSeconds(options.flags, options.nowInSeconds),
                 processor.clusterInfo().addresses(),
-                budget);
+                budget,
+                processor.tombstoneThreshold());
     }
 
     private Optional<Long> clientTimestamp(long micros) {
@@ -492,7 +493,8 @@ final class RequestExecutor {
                 login,
                 nowSeconds(batch.flags, batch.nowInSeconds),
                 processor.clusterInfo().addresses(),
-                budget);
+                budget,
+                processor.tombstoneThreshold());
         CompletionStage<List<BoundStatement>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
             deadline.check();

@@ -23,6 +23,7 @@ import java.util.function.Function;
  * @param nowSeconds the time of the request in seconds since the epoch, from which TTLs count and by which they expire
  * @param addresses returns the CQL address of a node, for errors that name replicas
  * @param budget the memory budget, which all statements of a batch share
+ * @param tombstoneThreshold the number of tombstones above which a read fails, or 0 for no limit
  */
 public record ExecutionOptions(
         List<Value> values,
@@ -35,7 +36,8 @@ public record ExecutionOptions(
         Optional<Login> login,
         long nowSeconds,
         Function<NodeId, Optional<InetSocketAddress>> addresses,
-        StatementBudget budget) {
+        StatementBudget budget,
+        int tombstoneThreshold) {
     public ExecutionOptions {
         values = List.copyOf(values);
     }
@@ -49,7 +51,8 @@ public record ExecutionOptions(
             Optional<ByteBuffer> pagingState,
             Optional<Long> timestamp,
             EvaluationScope.TimeSource timeSource,
-            Optional<Login> login) {
+            Optional<Login> login,
+            int tombstoneThreshold) {
         this(
                 values,
                 level,
@@ -61,7 +64,8 @@ public record ExecutionOptions(
                 login,
                 timeSource.seconds(),
                 node -> Optional.empty(),
-                new StatementBudget());
+                new StatementBudget(),
+                tombstoneThreshold);
     }
 
     EvaluationScope scope() {
@@ -81,7 +85,8 @@ public record ExecutionOptions(
                 login,
                 nowSeconds,
                 addresses,
-                budget);
+                budget,
+                tombstoneThreshold);
     }
 
     /** Returns a copy with different bound values. */
@@ -97,7 +102,8 @@ public record ExecutionOptions(
                 login,
                 nowSeconds,
                 addresses,
-                budget);
+                budget,
+                tombstoneThreshold);
     }
 
     long timestampOrNow() {

@@ -288,7 +288,7 @@ final class QueryPager {
             return readPartition();
         }
         var partition = found.partition();
-        if (!consumeStored(partition, found.replicas())) {
+        if (!consumeStored(partition, found.skippedTombstones(), found.replicas())) {
             return finishPage(/* mayHaveMoreRows= */ true);
         }
         long liveRowCount = partition.rows().stream()
@@ -310,7 +310,7 @@ final class QueryPager {
     private void lowerReadLimitOrThrow(ReadOutcome outcome, int limit) {
         if (outcome instanceof ReadOutcome.ReadFailed failed && limit > 1) {
             for (var reason : failed.reasons().values()) {
-                if (reason instanceof Rejection.ReadTooLarge large && large.rows() > 0) {
+                if (reason instanceof Rejection.ReadTooLarge large) {
                     maxRowsPerRead = Math.max(1, Math.min(limit, large.rows()) / 2);
                     return;
                 }
@@ -334,7 +334,7 @@ final class QueryPager {
             return readRange(query);
         }
         for (var partition : page.partitions()) {
-            if (!consumeStored(partition, page.replicas())) {
+            if (!consumeStored(partition, /* skippedTombstones= */ 0, page.replicas())) {
                 return finishPage(/* mayHaveMoreRows= */ true);
             }
         }
@@ -379,14 +379,14 @@ final class QueryPager {
      * scanning when it reaches a limit, so the tombstones after that row are not counted. Returns false if the page
      * filled up before all rows were consumed.
      */
-    private boolean consumeStored(Partition partition, List<NodeId> replicas) {
+    private boolean consumeStored(Partition partition, int skippedTombstones, List<NodeId> replicas) {
         lastAddedClustering = Optional.empty();
         boolean isConsumed = consumePartition(partition);
         boolean isAtLimit = isFull() || (isCurrentPartition(partition) && rowsInPartition >= perPartitionLimit);
         boolean wasScanned = !isAtLimit || lastAddedClustering.isPresent();
         // Through an index, Cassandra reads only the matching rows, not the tombstones between them.
         if (wasScanned && !plan.filtering().usesIndex()) {
-            tombstones.add(partition, isAtLimit ? lastAddedClustering : Optional.empty(), replicas);
+            tombstones.add(partition, skippedTombstones, isAtLimit ? lastAddedClustering : Optional.empty(), replicas);
         }
         return isConsumed;
     }

@@ -17,13 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Applies Cassandra's default tombstone thresholds to the reads of one page. As in {@code ReadCommand#withMetricsRecording},
+ * Applies Cassandra's tombstone thresholds to the reads of one page. As in {@code ReadCommand#withMetricsRecording},
  * the thresholds apply to each read separately. A read covers one partition or one token range. Cassandra pages an
  * aggregate internally, so there each internal page is a read of its own.
  */
 final class TombstoneCount {
     private static final int WARN_THRESHOLD = 1_000;
-    private static final int FAILURE_THRESHOLD = 100_000;
     private static final int READ_TOO_MANY_TOMBSTONES = 1;
     private static final int MAX_QUERY_LENGTH = 512;
 
@@ -51,14 +50,16 @@ final class TombstoneCount {
     /**
      * Counts the tombstones in the merged response of some replicas.
      *
+     * @param skipped the number of tombstones that the coordinator has already left out
      * @param lastClustering the row at which the query reached a limit; rows that were fetched beyond it do not count
      * @throws CqlError if the failure threshold is exceeded
      */
-    void add(Partition partition, Optional<Bytes> lastClustering, List<NodeId> replicas) {
+    void add(Partition partition, int skipped, Optional<Bytes> lastClustering, List<NodeId> replicas) {
         if (plan.restrictions().hasKeys() && !currentKey.equals(Optional.of(partition.key()))) {
             endRead();
         }
         currentKey = Optional.of(partition.key());
+        tombstoneCount += skipped;
         countRow(partition.staticRow());
         var content = partition.read(
                 Slice.ALL, plan.ordering().isReversed(), plan.table().metadata());
@@ -70,7 +71,7 @@ final class TombstoneCount {
             } else {
                 tombstoneCount++;
             }
-            if (tombstoneCount > FAILURE_THRESHOLD) {
+            if (request.tombstoneThreshold() > 0 && tombstoneCount > request.tombstoneThreshold()) {
                 throw failure(replicas);
             } else if (isSingleAggregate && liveRowCount == rowsPerRead) {
                 endRead();

@@ -29,7 +29,6 @@ record ViewTables(CqlClusterInfo cluster, CqlServerInfo server, Node.State node,
             sai_vector_term_size_fail_threshold=32KiB
             sai_vector_term_size_warn_threshold=16KiB
             sasi_indexes_enabled=false
-            tombstone_failure_threshold=100000
             tombstone_warn_threshold=1000
             transient_replication_enabled=false
             unlogged_batch_across_partitions_warn_threshold=10

@@ -74,7 +74,7 @@ public final class SimulatedConnection implements AutoCloseable {
                 ring.system(),
                 ring.node("n1"),
                 facts,
-                access.serverInfo(List::of),
+                access.serverInfo(List::of, /* tombstoneThreshold= */ 0),
                 CoordinatorSettings.defaults(),
                 ring.state("n1"));
         var moments = new TimestampGenerator(ring.system(), "n1");

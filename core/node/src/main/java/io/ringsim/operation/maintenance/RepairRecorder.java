@@ -1,6 +1,7 @@
 package io.ringsim.operation.maintenance;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.TableId;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
@@ -39,6 +40,9 @@ final class RepairRecorder {
     private final Steps steps;
     private final RepairRequests requests;
     private final RepairSession session;
+    /** The only tables of the session; empty for all. */
+    private final List<TableId> only;
+
     private final Participants replicas;
     private final SortedMap<String, Long> gcBefore = new TreeMap<>();
     /** The tables that all replicas had before the validation. */
@@ -46,16 +50,23 @@ final class RepairRecorder {
 
     private long startSeconds = Long.MAX_VALUE;
 
-    RepairRecorder(Steps steps, RepairRequests requests, RepairSession session, Participants replicas) {
+    RepairRecorder(
+            Steps steps, RepairRequests requests, RepairSession session, List<TableId> only, Participants replicas) {
         this.steps = steps;
         this.requests = requests;
         this.session = session;
+        this.only = only;
         this.replicas = replicas;
     }
 
     /** Returns the bounds for the validation, which are empty unless {@link #begin} has run. */
     SortedMap<String, Long> gcBefore() {
         return Collections.unmodifiableSortedMap(gcBefore);
+    }
+
+    /** Returns the unique names of the tables that the session repairs, which are unknown until {@link #begin} has run. */
+    List<String> tables() {
+        return List.copyOf(tables);
     }
 
     Behavior<Command> begin(RingKnowledge knowledge, Steps.Next next) {
@@ -66,6 +77,9 @@ final class RepairRecorder {
             }
             tables.addAll(gcBefore.keySet());
             states().forEach(state -> tables.retainAll(state.gcBefore().keySet()));
+            if (!only.isEmpty()) {
+                tables.retainAll(only.stream().map(TableId::uniqueName).toList());
+            }
             return next.apply(later);
         });
     }
@@ -132,8 +146,7 @@ final class RepairRecorder {
                     replicas.responses().keySet().containsAll(targets), "%s has the replicas %s", range, targets);
         }
         var repaired = new KeyspaceRanges(session.keyspace(), ranges);
-        return sendToAll(
-                knowledge, id -> new RepairMessage.RecordRepair(id, repaired, List.copyOf(tables), startSeconds), next);
+        return sendToAll(knowledge, id -> new RepairMessage.RecordRepair(id, repaired, tables(), startSeconds), next);
     }
 
     private Behavior<Command> fetchStates(RingKnowledge knowledge, Steps.Next next) {

@@ -15,6 +15,7 @@ import io.ringsim.operation.RepairSession;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.maintenance.RepairRequests.Call;
 import io.ringsim.operation.maintenance.RepairRequests.Participants;
+import io.ringsim.operation.service.RepairMessage;
 import io.ringsim.operation.service.RepairMessage.Sync;
 import io.ringsim.operation.service.RepairMessage.Validate;
 import io.ringsim.operation.step.OperationContext;
@@ -30,6 +31,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Maintenance.CorruptTable;
 import io.ringsim.spi.Maintenance.Refetch.Phase;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps of Cassandra's {@code RepairSession}. For each set of ranges with the same replicas: collect Merkle trees
@@ -44,8 +49,13 @@ import java.util.TreeMap;
  * its session is skipped, the remaining sessions still run, and the repair fails at the end.
  *
  * <p>In profile {@code ringsim}, a session that fails on a corrupt table is repeated after the {@link RefetchSteps}.
+ * If it still fails, it is repeated for one table after another, so that the healthy tables are repaired.
  */
 public final class RepairSteps {
+    /** The causes that can be confined to one table. The others concern a node, and would fail each table again. */
+    private static final Set<Cause> TABLE_CAUSES =
+            EnumSet.of(Cause.CORRUPT_REPLICA, Cause.DISK_FULL, Cause.DISK_FAILED, Cause.CORRUPT_TRANSFER, Cause.OTHER);
+
     private final OperationContext operation;
     private final Steps steps;
     private final Repair request;
@@ -116,12 +126,38 @@ public final class RepairSteps {
         if (sessions.isEmpty()) {
             return finish();
         }
-        var session = sessions.get(0);
         Steps.Next nextSession = later -> runSessions(later, planned, sessions.subList(1, sessions.size()));
+        return runSession(knowledge, planned, sessions.get(0), List.of(), nextSession);
+    }
+
+    /**
+     * Runs a session, and then continues with the next one.
+     *
+     * @param separateTables the tables to repair one after another; empty to repair all tables at once
+     */
+    private Behavior<Command> runSession(
+            RingKnowledge knowledge,
+            RingKnowledge planned,
+            RepairSession session,
+            List<TableId> separateTables,
+            Steps.Next nextSession) {
+        var only = separateTables.stream().limit(1).toList();
+        // The tables that remain after a failure. Those of a whole session are known once its replicas have listed
+        // them.
+        var remaining = new ArrayList<>(separateTables.stream().skip(1).toList());
+        Steps.Next nextTable = later -> remaining.isEmpty()
+                ? nextSession.apply(later)
+                : runSession(later, planned, session, remaining, nextSession);
+        Steps.Next next = only.isEmpty() ? nextSession : nextTable;
         Steps.OnFailure onFailure = (later, failure) -> {
             Probe.REPAIR_FAILED.reach();
-            steps.report("Repair session failed: " + failure.reason());
-            return recover(later, failure, refetched -> runSessions(refetched, planned, sessions), nextSession);
+            steps.report(
+                    "Repair session" + (only.isEmpty() ? "" : " of " + only.get(0)) + " failed: " + failure.reason());
+            return recover(
+                    later,
+                    failure,
+                    refetched -> runSession(refetched, planned, session, separateTables, nextSession),
+                    TABLE_CAUSES.contains(failure.cause()) ? nextTable : nextSession);
         };
         for (var replica : session.replicas()) {
             if (!knowledge.view().ring().isMember(replica)) {
@@ -133,20 +169,38 @@ public final class RepairSteps {
         var groups = session.validationGroups(
                 request.options().parallelism(), knowledge.view().ring());
         var replicas = Participants.of(session.replicas(), knowledge, onFailure);
-        var recorder = new RepairRecorder(steps, requests, session, replicas);
+        var recorder = new RepairRecorder(steps, requests, session, only, replicas);
         Steps.Next afterValidation = later -> {
             var exchanges = compareTrees(session, replicas);
             return request.options().isPreview()
-                    ? nextSession.apply(later)
-                    : sync(later, session, replicas, exchanges, synced -> recorder.end(synced, planned, nextSession));
+                    ? next.apply(later)
+                    : sync(later, session, only, replicas, exchanges, synced -> recorder.end(synced, planned, next));
         };
-        Steps.Next validation =
-                later -> validate(later, session, replicas, groups, recorder.gcBefore(), afterValidation);
+        Steps.Next validation = later -> {
+            if (recorder.tables().size() > 1
+                    && operation.settings().rules().has(Improvement.REPAIRS_TABLES_SEPARATELY)) {
+                remaining.addAll(tablesNamed(session.keyspace(), recorder.tables()));
+            }
+            var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
+            return validate(
+                    later,
+                    replicas,
+                    groups,
+                    id -> new Validate(id, ranges, only, recorder.gcBefore()),
+                    afterValidation);
+        };
         // A host with a storage-conf.xml has no metadata log, and purges by time.
         return operation.settings().rules().has(Improvement.PURGES_AFTER_REPAIR)
                         && planned.topology().isPresent()
                 ? recorder.begin(knowledge, validation)
                 : validation.apply(knowledge);
+    }
+
+    private List<TableId> tablesNamed(String keyspace, List<String> uniqueNames) {
+        return operation.schema().tables().stream()
+                .map(table -> table.metadata().id())
+                .filter(table -> table.keyspace().equals(keyspace) && uniqueNames.contains(table.uniqueName()))
+                .toList();
     }
 
     /** Repeats a step that has failed on a corrupt replica, once a table of it is refetched. Records any other failure. */
@@ -217,23 +271,21 @@ public final class RepairSteps {
     /** Requests Merkle trees from one group of replicas after another. */
     private Behavior<Command> validate(
             RingKnowledge knowledge,
-            RepairSession session,
             Participants replicas,
             List<List<NodeId>> groups,
-            SortedMap<String, Long> gcBefore,
+            LongFunction<RepairMessage.Request> validation,
             Steps.Next next) {
         if (groups.isEmpty()) {
             return next.apply(knowledge);
         }
-        var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
         var calls = groups.get(0).stream()
-                .map(replica -> new Call(replica, id -> new Validate(id, ranges, List.of(), gcBefore)))
+                .map(replica -> new Call(replica, validation))
                 .toList();
         return requests.send(
                 knowledge,
                 replicas,
                 calls,
-                later -> validate(later, session, replicas, groups.subList(1, groups.size()), gcBefore, next));
+                later -> validate(later, replicas, groups.subList(1, groups.size()), validation, next));
     }
 
     /**
@@ -262,21 +314,36 @@ public final class RepairSteps {
         return exchanges;
     }
 
-    /** Syncs all pairs concurrently, as {@code RepairJob#executeTasks} does. The first replica of a pair runs its plan. */
+    /**
+     * Syncs all pairs concurrently, as {@code RepairJob#executeTasks} does. The first replica of a pair runs its plan. A
+     * plan restricts only the tables that its own node sends, so for a single table each replica runs one.
+     */
     private Behavior<Command> sync(
             RingKnowledge knowledge,
             RepairSession session,
+            List<TableId> only,
             Participants replicas,
             List<List<Transfer>> exchanges,
-            Steps.Next nextSession) {
+            Steps.Next next) {
+        var names = only.stream().map(TableId::withoutIncarnation).toList();
         var calls = exchanges.stream()
-                .map(transfers -> new Call(transfers.get(0).from(), id -> new Sync(id, request.options(), transfers)))
+                .flatMap(pair -> only.isEmpty() ? Stream.of(pair) : bySender(pair))
+                .map(plan -> new Call(plan.get(0).from(), id -> new Sync(id, request.options(), plan, names)))
                 .toList();
         return requests.send(knowledge, replicas, calls, later -> {
-            var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-            operation.owner().tell(new Operation.Filled(ranges, session.replicas(), session.replicas()));
-            return nextSession.apply(later);
+            if (only.isEmpty()) {
+                var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
+                operation.owner().tell(new Operation.Filled(ranges, session.replicas(), session.replicas()));
+            }
+            return next.apply(later);
         });
+    }
+
+    private static Stream<List<Transfer>> bySender(List<Transfer> transfers) {
+        return transfers.stream()
+                .collect(Collectors.groupingBy(Transfer::from, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream();
     }
 
     private static List<Transfer> transfersInBothDirections(

@@ -63,7 +63,9 @@ final class EmbeddedRingSettings {
         // Longer timeouts than Cassandra's, because build machines are busy.
         var requests = CoordinatorSettings.defaults()
                 .withTimeout(Duration.ofSeconds(10))
-                .withRangeRequestTimeout(Duration.ofSeconds(20));
+                .withRangeRequestTimeout(Duration.ofSeconds(20))
+                // An application's tests must fail where Cassandra would.
+                .withTombstoneFailureThreshold(CoordinatorSettings.CASSANDRA_TOMBSTONE_THRESHOLD);
         // Tests truncate their tables all the time, and the disks are usually in memory.
         var noSnapshots = new EngineSettings.AutoSnapshot(/* ttl= */ Duration.ZERO, /* minFreeBytes= */ 0);
         return new Tuning(

@@ -2,6 +2,7 @@ package io.ringsim.host.local;
 
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.server.StatementPreparer;
@@ -65,7 +66,8 @@ final class ScriptRunner {
                 Optional.empty(),
                 Optional.empty(),
                 timestamps,
-                login);
+                login,
+                CoordinatorSettings.CASSANDRA_TOMBSTONE_THRESHOLD);
     }
 
     private String datacenterHint(CqlshScript.Step step) {

@@ -196,6 +196,8 @@ public enum Profile {
                         : ReadRouting.Speculation.UNBOUNDED);
         var hints = HintSettings.defaults();
         var modern = CoordinatorSettings.defaults()
+                .withTombstoneFailureThreshold(
+                        has(Improvement.READS_PAST_TOMBSTONES) ? 0 : CoordinatorSettings.CASSANDRA_TOMBSTONE_THRESHOLD)
                 .withRouting(routing)
                 .withHints(has(Improvement.HINTS_FOR_REJECTED_WRITES) ? hints : hints.withoutRejections());
         var before40 = modern.withReadRepair(ReadRepair.SOME)

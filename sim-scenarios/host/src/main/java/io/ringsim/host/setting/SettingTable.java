@@ -178,6 +178,14 @@ public final class SettingTable {
             tuning -> tuning.requests().rangeRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withRangeRequestTimeout(timeout)));
 
+    public static final Setting<Integer> TOMBSTONE_FAILURE_THRESHOLD = define(
+            "tombstone_failure_threshold",
+            count(0, Integer.MAX_VALUE),
+            "The number of tombstones above which a CQL read fails. With 0, a read continues until its timeout.",
+            List.of("0", "100000"),
+            tuning -> tuning.requests().tombstoneFailureThreshold(),
+            (tuning, tombstones) -> tuning.with(tuning.requests().withTombstoneFailureThreshold(tombstones)));
+
     public static final Setting<Duration> MAX_HINT_WINDOW = define(
             "max_hint_window",
             TIME,
