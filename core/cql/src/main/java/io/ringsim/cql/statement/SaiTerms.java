@@ -59,17 +59,14 @@ record SaiTerms(Column column, IndexedColumn index) {
         return type() instanceof VectorType ? Guardrail.VECTOR : Guardrail.FROZEN;
     }
 
-    /** Returns true if a search for a value finds a stored value. An oversized term is not indexed. */
+    /** Returns true if a search for a value finds a stored value. Unlike in Cassandra, the size of a term does not matter. */
     boolean matches(Bytes stored, Bytes searchValue) {
-        var term = index.options().term(stored);
-        return term.size() <= guardrail().failBytes
-                && type().compare(term, index.options().term(searchValue)) == 0;
+        return type().compare(index.options().term(stored), index.options().term(searchValue)) == 0;
     }
 
     /** Returns true if the index accepts a stored vector. One that was written before CREATE INDEX may be invalid. */
     boolean holdsVector(Bytes stored) {
-        return stored.size() <= guardrail().failBytes
-                && index.options().similarity().rejectionReason(stored).isEmpty();
+        return index.options().similarity().rejectionReason(stored).isEmpty();
     }
 
     /** Rejects a vector that the index can neither store nor search for. */

@@ -370,13 +370,13 @@ class AuthorizationTest {
     }
 
     @Test
-    void theTermSizeGuardrailExemptsSuperusersWhoseOversizedValuesAreNotIndexed() {
+    void theTermSizeGuardrailExemptsSuperusersWhoseLargeValuesAreIndexed() {
         var value = "'" + "x".repeat(8_193) + "'";
         var update = "UPDATE t SET v = " + value + " WHERE id = 1";
 
         admin.execute("CREATE INDEX ON t (v) USING 'sai'", "GRANT MODIFY ON t TO guest", update);
 
-        assertThat(admin.texts("SELECT v FROM t WHERE v = " + value)).isEmpty();
+        assertThat(admin.texts("SELECT v FROM t WHERE v = " + value)).hasSize(1);
         assertThat(guest.error(update).message).startsWith("Guardrail sai_string_term_size violated");
         guest.execute(update.replaceFirst("x", ""));
     }
