@@ -392,11 +392,10 @@ final class Scope {
     Reading throughput() {
         // Unchecked requests count, so that the value is an upper bound.
         long successCount = stats().count() - stats().failed();
+        String basis = (stats().unchecked() > 0 ? "from at most " : "from ")
+                + Amounts.count(successCount, "successful request");
         return seconds(periods) > 0
-                ? unlessUnchecked(Reading.of(
-                        successCount / seconds(periods),
-                        (stats().unchecked() > 0 ? "from at most " : "from ")
-                                + Amounts.count(successCount, "successful request")))
+                ? unlessUnchecked(Reading.of(successCount / seconds(periods), basis))
                 : Reading.none("the clients did not run in the selected time");
     }
 
