@@ -1,5 +1,7 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.Unavailable;
 import io.ringsim.ring.Keyspace;
@@ -60,19 +62,22 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
      * Returns a requirement that must also be met after each of the topology changes.
      *
      * @param natural the current replicas of the token
+     * @param replication the current replication
      * @param futureRings the ring after each change
      * @param replicasIn returns the token's replicas in a ring
      * @param requirementOf computes the requirement for a ring and the token's replicas in it
      */
     ConsistencyRequirement withFutureRings(
             List<NodeId> natural,
-            Collection<TokenRing> futureRings,
-            Function<TokenRing, List<NodeId>> replicasIn,
-            BiFunction<TokenRing, List<NodeId>, ConsistencyRequirement> requirementOf) {
+            ReplicationStrategy replication,
+            List<ReplicatedRing> futureRings,
+            Function<ReplicatedRing, List<NodeId>> replicasIn,
+            BiFunction<ReplicatedRing, List<NodeId>, ConsistencyRequirement> requirementOf) {
         var allParts = new LinkedHashSet<Part>();
         for (var ring : futureRings) {
             var replicas = replicasIn.apply(ring);
-            if (!natural.containsAll(replicas)) {
+            // Fewer replicas need no responses of their own, unless a lower factor also makes their quorums smaller.
+            if (!natural.containsAll(replicas) || !ring.replication().equals(replication)) {
                 // Caps each count, so that a future ring with too few nodes for the level does not fail requests yet.
                 for (var part : requirementOf.apply(ring, replicas).parts()) {
                     allParts.add(new Part(Math.min(part.count(), part.nodes().size()), part.nodes()));
@@ -129,14 +134,14 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
             String datacenter,
             List<NodeId> natural,
             List<NodeId> pending) {
-        return of(level, view, view.ring(), keyspace, datacenter, natural, pending);
+        return of(level, view, new ReplicatedRing(view.ring(), keyspace.replication()), datacenter, natural, pending);
     }
 
     /** Returns the requirement of a level in the current ring and in each of the future rings. */
     static ConsistencyRequirement ofAllRings(
             ConsistencyLevel level,
             RingView view,
-            Collection<TokenRing> futureRings,
+            List<ReplicatedRing> futureRings,
             Keyspace keyspace,
             Token token,
             String datacenter,
@@ -146,20 +151,21 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
                 ? current
                 : current.withFutureRings(
                         natural,
+                        keyspace.replication(),
                         futureRings,
-                        ring -> keyspace.replication().replicas(ring, token),
-                        (ring, replicas) -> of(level, view, ring, keyspace, datacenter, replicas, List.of()));
+                        ring -> ring.replicas(token),
+                        (ring, replicas) -> of(level, view, ring, datacenter, replicas, List.of()));
     }
 
     private static ConsistencyRequirement of(
             ConsistencyLevel level,
             RingView view,
-            TokenRing ring,
-            Keyspace keyspace,
+            ReplicatedRing replicated,
             String datacenter,
             List<NodeId> natural,
             List<NodeId> pending) {
-        var replication = keyspace.replication();
+        var replication = replicated.replication();
+        var ring = replicated.ring();
         var factors = ConsistencyLevel.datacenters(replication);
         if (level == ConsistencyLevel.EACH_QUORUM && !factors.isEmpty()) {
             var parts = new ArrayList<Part>();

@@ -1,5 +1,7 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.metadata.ReplicationChange;
+import io.ringsim.ring.ReplicatedRing;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -196,24 +198,30 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
          * Returns the ring that will result from each topology change in progress. Enough replicas in each of these
          * rings must store the result of a read before it is returned. The list is empty if the view comes from gossip.
          */
-        List<TokenRing> pendingRings() {
-            return topology.isEmpty() || view.futureRings().isEmpty()
-                    ? List.of()
-                    : List.copyOf(view.futureRings().values());
+        List<ReplicatedRing> pendingRings(Keyspace keyspace) {
+            return topology.isEmpty() ? List.of() : view.futureRings(keyspace);
         }
 
         /**
          * Returns the rings that will result from the topology changes whose streaming has ended. A read must meet its
          * consistency level in these rings as well as in the current ring.
          */
-        List<TokenRing> switchingRings() {
-            if (topology.isEmpty() || view.futureRings().isEmpty()) {
+        List<ReplicatedRing> switchingRings(Keyspace keyspace) {
+            if (pendingRings(keyspace).isEmpty()) {
                 return List.of();
             }
-            return topology.get().placements().stream()
+            var moves = topology.orElseThrow().placements().stream()
                     .filter(RingTopology.NodePlacement::isSwitching)
                     .flatMap(placement -> Stream.ofNullable(view.futureRings().get(placement.node())))
-                    .toList();
+                    .map(ring -> new ReplicatedRing(ring, keyspace.replication()));
+            var alter = replicationChangeOf(keyspace.name())
+                    .filter(ReplicationChange::isSwitching)
+                    .map(change -> new ReplicatedRing(view.ring(), change.target().replication()));
+            return Stream.concat(moves, alter.stream()).toList();
+        }
+
+        Optional<ReplicationChange> replicationChangeOf(String keyspace) {
+            return topology.flatMap(current -> current.replicationChangeOf(keyspace));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
@@ -65,21 +66,24 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
      */
     Set<NodeId> allReplicas() {
         var replicas = new TreeSet<>(currentReplicas());
-        rings(Access.WRITE).forEach(members -> replicas.addAll(replication().replicas(members, key.token())));
+        rings(Access.WRITE).forEach(members -> replicas.addAll(members.replicas(key.token())));
         return replicas;
     }
 
     /**
      * Returns the current ring, plus the ring after each topology change in progress that affects this kind of request.
      */
-    private List<TokenRing> rings(Access access) {
-        var rings = new ArrayList<>(List.of(ring.view().ring()));
+    private List<ReplicatedRing> rings(Access access) {
+        var rings = new ArrayList<>(List.of(new ReplicatedRing(ring.view().ring(), replication())));
+        ring.replicationChangeOf(table.keyspace())
+                .filter(change -> access == Access.WRITE || change.isSwitching())
+                .ifPresent(change -> rings.add(new ReplicatedRing(ring.view().ring(), change.target().replication())));
         for (var change : ring.view().futureRings().entrySet()) {
             var placement = ring.placementOf(change.getKey());
             boolean concernsRequest = placement.isPresent()
                     && (access == Access.WRITE || placement.get().isSwitching());
             if (concernsRequest) {
-                rings.add(change.getValue());
+                rings.add(new ReplicatedRing(change.getValue(), replication()));
             }
         }
         return rings;
@@ -96,11 +100,11 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
         }
         Assertion.REQUEST_CHECKS_EPOCH.require(
                 ring.epoch() >= knownEpoch, "a request for %s of %s missed epoch %s", key, table, knownEpoch);
-        var datacenters = ConsistencyLevel.datacenters(replication()).keySet();
+        for (var members : rings(access)) {
+        var datacenters = ConsistencyLevel.datacenters(members.replication()).keySet();
         if (level.consistency() != ConsistencyLevel.EACH_QUORUM || datacenters.isEmpty()) {
             datacenters = new TreeSet<>(List.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS));
         }
-        for (var members : rings(access)) {
             for (var datacenter : datacenters) {
                 requireInGroup(rule, level.consistency(), members, datacenter, responders);
             }
@@ -113,16 +117,16 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
     private void requireInGroup(
             Assertion rule,
             ConsistencyLevel level,
-            TokenRing members,
+            ReplicatedRing members,
             String datacenter,
             Collection<NodeId> responders) {
-        var group = new ArrayList<>(replication().replicas(members, key.token()));
+        var group = new ArrayList<>(members.replicas(key.token()));
         if (!datacenter.equals(ALL_DATACENTERS)) {
-            group.removeIf(node -> !members.location(node).datacenter().equals(datacenter));
+            group.removeIf(node -> !members.ring().location(node).datacenter().equals(datacenter));
         }
-        // A change that only removes replicas adds no requirement.
+        // A change of the ring that only removes replicas adds no requirement.
         boolean isExempt =
-                !members.equals(ring.view().ring()) && currentReplicas().containsAll(group);
+                !members.ring().equals(ring.view().ring()) && currentReplicas().containsAll(group);
 
         var unresponsive = new ArrayList<>(group);
         unresponsive.removeAll(responders);

@@ -61,8 +61,11 @@ final class HintCopies {
     }
 
     private static Stream<NodeId> currentAndFutureReplicas(RingSnapshot ring, Mutation mutation) {
-        return Stream.concat(Stream.of(ring.view().ring()), ring.view().futureRings().values().stream())
-                .flatMap(members -> replicasIn(members, ring, mutation));
+        var future = ring.keyspaces().stream()
+                .filter(keyspace -> keyspace.name().equals(mutation.keyspace()))
+                .flatMap(keyspace -> ring.view().futureRings(keyspace).stream())
+                .flatMap(members -> members.replicas(mutation.key().token()).stream());
+        return Stream.concat(replicasIn(ring.view().ring(), ring, mutation), future);
     }
 
     private static Stream<NodeId> replicasIn(TokenRing members, RingSnapshot ring, Mutation mutation) {

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.Unavailable;
 import io.ringsim.ring.Keyspace;
@@ -63,13 +64,13 @@ record PaxosPlan(
             ConsistencyLevel level,
             Location coordinatorLocation,
             Predicate<NodeId> isAlive) {
-        Function<TokenRing, List<NodeId>> replicasIn = ring -> keyspace.replication().replicas(ring, token).stream()
+        Function<ReplicatedRing, List<NodeId>> replicasIn = ring -> ring.replicas(token).stream()
                 .filter(participantFilter(view, level, coordinatorLocation))
                 .toList();
-        var natural = replicasIn.apply(view.ring());
+        var natural = replicasIn.apply(new ReplicatedRing(view.ring(), keyspace.replication()));
         var quorum = majorityOf(natural)
                 .withFutureRings(
-                        natural, view.futureRings().values(), replicasIn, (ring, replicas) -> majorityOf(replicas));
+                        natural, keyspace.replication(), view.futureRings(keyspace), replicasIn, (ring, replicas) -> majorityOf(replicas));
         var participants = Stream.concat(natural.stream(), quorum.futureReplicas(natural).stream());
         return new PaxosPlan(level, participants.filter(isAlive).toList(), quorum, quorum);
     }

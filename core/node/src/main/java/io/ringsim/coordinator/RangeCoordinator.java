@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.ring.ReplicatedRing;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -77,17 +78,17 @@ final class RangeCoordinator {
     /**
      * Splits the remainder of the query's range into subranges that each have a single set of replicas in each ring, in token order.
      */
-    static List<TokenRange> subranges(RangeQuery query, List<TokenRing> rings, ReplicationStrategy replication) {
+    static List<TokenRange> subranges(RangeQuery query, List<ReplicatedRing> rings) {
         var tokens = rings.size() == 1
-                ? rings.get(0).tokens()
+                ? rings.get(0).ring().tokens()
                 : rings.stream()
-                        .flatMap(ring -> ring.tokens().stream())
+                        .flatMap(ring -> ring.ring().tokens().stream())
                         .distinct()
                         .sorted()
                         .toList();
         var subranges = new ArrayList<TokenRange>();
         for (var range : query.remainingRanges()) {
-            subranges.addAll(mergeEqualReplicas(splitAtTokens(range, tokens), rings, replication));
+            subranges.addAll(mergeEqualReplicas(splitAtTokens(range, tokens), rings));
         }
 
         // Skips the subranges that earlier pages have completed.
@@ -102,12 +103,12 @@ final class RangeCoordinator {
 
     /** Merges adjacent pieces of a range that have the same replicas in each ring. */
     private static List<TokenRange> mergeEqualReplicas(
-            List<TokenRange> pieces, List<TokenRing> rings, ReplicationStrategy replication) {
+            List<TokenRange> pieces, List<ReplicatedRing> rings) {
         var merged = new ArrayList<TokenRange>();
         List<TreeSet<NodeId>> previousReplicas = List.of();
         for (var piece : pieces) {
             var pieceReplicas = rings.stream()
-                    .map(ring -> new TreeSet<>(replication.replicas(ring, piece.right())))
+                    .map(ring -> new TreeSet<>(ring.replicas(piece.right())))
                     .toList();
             if (!merged.isEmpty() && pieceReplicas.equals(previousReplicas)) {
                 int last = merged.size() - 1;

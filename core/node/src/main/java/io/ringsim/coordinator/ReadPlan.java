@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.Unavailable;
 import io.ringsim.ring.Keyspace;
@@ -56,7 +57,7 @@ record ReadPlan(
     /** Creates a plan that also meets the level in the rings of the topology changes that are about to complete. */
     static ReadPlan of(
             RingView view,
-            List<TokenRing> switching,
+            List<ReplicatedRing> switching,
             Keyspace keyspace,
             Token token,
             ConsistencyLevel level,

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.WriteOutcome;
@@ -163,9 +164,9 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     ReadPlan planRead(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
         var keyspace = keyspace(table.keyspace(), ring);
         var plan =
-                ReadPlan.of(ring.view(), ring.switchingRings(), keyspace, token, level, self, snitch, isAliveIn(ring));
+                ReadPlan.of(ring.view(), ring.switchingRings(keyspace), keyspace, token, level, self, snitch, isAliveIn(ring));
         boolean readsOneReplica = level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE;
-        if (ring.pendingRings().isEmpty() || readsOneReplica) {
+        if (ring.pendingRings(keyspace).isEmpty() || readsOneReplica) {
             return plan;
         }
         return plan.withPending(
@@ -176,10 +177,10 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
 
     /** Splits the query's range into subranges that each have a single set of replicas. */
     List<TokenRange> subranges(RangeQuery query, Coordinator.RingSnapshot ring) {
-        var replication = keyspace(query.table().keyspace(), ring).replication();
-        var rings = new ArrayList<>(ring.pendingRings());
-        rings.add(ring.view().ring());
-        return RangeCoordinator.subranges(query, rings, replication);
+        var keyspace = keyspace(query.table().keyspace(), ring);
+        var rings = new ArrayList<>(ring.pendingRings(keyspace));
+        rings.add(new ReplicatedRing(ring.view().ring(), keyspace.replication()));
+        return RangeCoordinator.subranges(query, rings);
     }
 
     PaxosPlan planPaxos(

@@ -106,14 +106,13 @@ record WritePlan(
             ConsistencyLevel level,
             Location coordinatorLocation,
             Predicate<NodeId> isAlive) {
-        if (view.futureRings().isEmpty()) {
+        var rings = view.futureRings(keyspace);
+        if (rings.isEmpty()) {
             return of(view, keyspace, token, level, coordinatorLocation, isAlive);
         }
-        var replication = keyspace.replication();
-        var natural = replication.replicas(view.ring(), token);
-        var rings = view.futureRings().values();
+        var natural = keyspace.replication().replicas(view.ring(), token);
         var targets = new LinkedHashSet<>(natural);
-        rings.forEach(ring -> targets.addAll(replication.replicas(ring, token)));
+        rings.forEach(ring -> targets.addAll(ring.replicas(token)));
         return new WritePlan(
                 level,
                 natural,

@@ -39,8 +39,8 @@ public sealed interface MetadataRequest {
             implements MetadataRequest {}
 
     /**
-     * Waits until enough nodes have confirmed that they serve the topology that this node uses. A node waits for only one
-     * barrier at a time, so an earlier request of this kind is dropped without a reply.
+     * Waits until enough nodes have confirmed that they serve the topology that this node uses. An earlier request of this
+     * kind with the same {@code replyTo} is dropped without a reply.
      *
      * @param planned the state that a node is about to take in a topology change, if any. Before a replica confirms, it
      *     sets aside any old data that it has in the ranges that it will gain from that change

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param seconds the time at which the entry was proposed, in seconds since the epoch
  * @param nodes the nodes whose earlier place no longer applies
  * @param states the new places of those nodes that are members afterwards
- * @param keyspaces the keyspaces whose replication has changed, with the new replication
+ * @param keyspaces the keyspaces whose change of replication has finished or was taken back, with the replication in effect
  * @param unstreamed the names of the keyspaces in which a node may have lost a range without streaming it
  * @param gcGraceChanges the names of the keyspaces in which {@code gc_grace_seconds} of a table has changed
  */
@@ -67,7 +67,12 @@ public record OwnershipChange(
                     .keyspace(keyspace.name())
                     .map(definition -> definition.keyspace())
                     .orElse(keyspace);
-            if (!old.equals(keyspace)) {
+            var pending = after.topology().replicationChangeOf(keyspace.name());
+            boolean hasEndedChange = before.topology()
+                    .replicationChangeOf(keyspace.name())
+                    .filter(change -> pending.filter(change::isSameAs).isEmpty())
+                    .isPresent();
+            if (!old.equals(keyspace) || hasEndedChange) {
                 keyspaces.add(keyspace);
             }
             if (hasUnstreamedArrival || mayDropReplicas(old.replication(), keyspace.replication())) {
@@ -83,7 +88,7 @@ public record OwnershipChange(
                         before.epoch() + 1, seconds, nodes, states, keyspaces, unstreamed, gcGraceChanges));
     }
 
-    /** Returns the new replication of a keyspace, or empty if this change leaves it as it is. */
+    /** Returns the new replication of a keyspace, or empty if no change of it has ended. */
     public Optional<ReplicationStrategy> replicationOf(String keyspace) {
         return keyspaces.stream()
                 .filter(altered -> altered.name().equals(keyspace))

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param departures the nodes that have left for good, oldest first
  * @param endings the members that have announced their shutdown, oldest first
  * @param lostJoiners the nodes whose last join a voter has aborted
+ * @param replicationChanges the keyspaces that are changing their replication, sorted by name
  */
 public record RingTopology(
         long epoch,
@@ -31,7 +32,8 @@ public record RingTopology(
         List<NodePlacement> placements,
         List<Departure> departures,
         List<Ending> endings,
-        List<LostJoiner> lostJoiners) {
+        List<LostJoiner> lostJoiners,
+        List<ReplicationChange> replicationChanges) {
     /**
      * The place of one node.
      *
@@ -79,6 +81,18 @@ public record RingTopology(
     /** A joining node that a voter has marked down for so long that it aborted the join. */
     public record LostJoiner(NodeId node, NodeId voter) {}
 
+    /** Creates a topology without changes of replication. */
+    public RingTopology(
+            long epoch,
+            int version,
+            List<Endpoint> founders,
+            List<NodePlacement> placements,
+            List<Departure> departures,
+            List<Ending> endings,
+            List<LostJoiner> lostJoiners) {
+        this(epoch, version, founders, placements, departures, endings, lostJoiners, List.of());
+    }
+
     /** Creates a topology without lost joiners. */
     public RingTopology(
             long epoch,
@@ -101,6 +115,7 @@ public record RingTopology(
     }
 
     public RingTopology {
+        replicationChanges = List.copyOf(replicationChanges);
         lostJoiners = List.copyOf(lostJoiners);
         endings = List.copyOf(endings);
         founders = List.copyOf(founders);
@@ -118,7 +133,7 @@ public record RingTopology(
                 .map(NodePlacement::state)
                 .sorted(Comparator.comparing(state -> state.status().isBootstrapping()))
                 .toList();
-        return emptyView.withAll(founders).withReplaced(changed, membersFirst);
+        return emptyView.withAll(founders).withReplaced(changed, membersFirst).withAltering(replicationChanges.stream().map(ReplicationChange::target).toList());
     }
 
     /** Returns the state of each node that has a place or is joining, without building the ring. */
@@ -131,7 +146,17 @@ public record RingTopology(
 
     /** Returns whether a change has started, and has neither finished nor been aborted. */
     public boolean hasPendingChange() {
-        return placements.stream().anyMatch(placement -> placement.status() != Status.NORMAL);
+        return !replicationChanges.isEmpty() || placements.stream().anyMatch(placement -> placement.status() != Status.NORMAL);
+    }
+
+    public Optional<ReplicationChange> replicationChangeOf(String keyspace) {
+        return replicationChanges.stream()
+                .filter(change -> change.keyspace().equals(keyspace))
+                .findFirst();
+    }
+
+    public RingTopology withReplicationChanges(List<ReplicationChange> changes) {
+        return new RingTopology(epoch, version, founders, placements, departures, endings, lostJoiners, changes);
     }
 
     /** Returns the node's placement; empty for an unknown node, and for a founder that never changed its place. */
@@ -172,14 +197,14 @@ public record RingTopology(
             newEndings.removeIf(earlier -> earlier.node().equals(ending.node()));
             newEndings.add(ending);
         }
-        return new RingTopology(epoch, version, founders, placements, departures, newEndings, lostJoiners);
+        return new RingTopology(epoch, version, founders, placements, departures, newEndings, lostJoiners, replicationChanges);
     }
 
     /** Returns a copy in which the node is not ending. */
     public RingTopology withoutEnding(NodeId node) {
         var otherEndings =
                 endings.stream().filter(ending -> !ending.node().equals(node)).toList();
-        return new RingTopology(epoch, version, founders, placements, departures, otherEndings, lostJoiners);
+        return new RingTopology(epoch, version, founders, placements, departures, otherEndings, lostJoiners, replicationChanges);
     }
 
     /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
@@ -196,7 +221,7 @@ public record RingTopology(
                 endings,
                 lostJoiners.stream()
                         .filter(lost -> !lost.node().equals(placement.node()))
-                        .toList());
+                        .toList(), replicationChanges);
     }
 
     /** Returns whether a member replaces its lost disk in another rack. Changes that were planned with the old rack are then stale. */
@@ -233,7 +258,7 @@ public record RingTopology(
     /** Returns a copy without the node's join, which records the reason until the node joins again. */
     public RingTopology withAborted(LostJoiner joiner) {
         var allLost = Stream.concat(lostJoiners.stream(), Stream.of(joiner)).toList();
-        return new RingTopology(epoch, version, founders, placements, departures, endings, allLost)
+        return new RingTopology(epoch, version, founders, placements, departures, endings, allLost, replicationChanges)
                 .withAborted(joiner.node());
     }
 
@@ -257,7 +282,7 @@ public record RingTopology(
                         placements,
                         newDepartures,
                         withoutEnding(node).endings,
-                        lostJoiners)
+                        lostJoiners, replicationChanges)
                 .withoutPlacements(placement -> placement.node().equals(node)
                         || placement.state().replaces().contains(node));
     }
@@ -270,15 +295,15 @@ public record RingTopology(
                 placements.stream().filter(isDropped.negate()).toList(),
                 departures,
                 endings,
-                lostJoiners);
+                lostJoiners, replicationChanges);
     }
 
     RingTopology withNextVersion() {
-        return new RingTopology(epoch, version + 1, founders, placements, departures, endings, lostJoiners);
+        return new RingTopology(epoch, version + 1, founders, placements, departures, endings, lostJoiners, replicationChanges);
     }
 
     RingTopology withEpoch(long newEpoch) {
-        return new RingTopology(newEpoch, version, founders, placements, departures, endings, lostJoiners);
+        return new RingTopology(newEpoch, version, founders, placements, departures, endings, lostJoiners, replicationChanges);
     }
 
     /** Describes how this topology differs from an earlier one. */
@@ -294,6 +319,7 @@ public record RingTopology(
         for (var ending : addedSince(earlier.endings, endings)) {
             changes.add(ending.node() + (ending.hasHandedOver() ? " has handed over" : " is ending"));
         }
+        addedSince(earlier.replicationChanges, replicationChanges).forEach(change -> changes.add(change.toString()));
         for (var placement : earlier.placements) {
             var node = placement.node();
             if (placementOf(node).isEmpty() && departureOf(node, earlier.epoch).isEmpty()) {

@@ -1,5 +1,6 @@
 package io.ringsim.node;
 
+import akka.actor.typed.ActorRef;
 import io.ringsim.data.Amounts;
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataRequest;
@@ -26,9 +27,7 @@ final class BarrierWait {
     /** The number of resends after which a node that is still setting aside an old copy no longer counts as progress. */
     private static final int BUSY_RESENDS_MAX = 270;
 
-    enum Resend implements MetadataLog.Event {
-        INSTANCE
-    }
+    record Resend(ActorRef<? super SchemaOutcome> requester) implements MetadataLog.Event {}
 
     private final MetadataLog.Setup setup;
     private final NodeId self;
@@ -39,40 +38,34 @@ final class BarrierWait {
     private final SortedMap<NodeId, MetadataMessage.Blocked> obstacles = new TreeMap<>();
 
     private final TopologySource topology;
-    /** The request that is waiting, or null if there is none. */
-    private MetadataRequest.@Nullable PassBarrier request;
-
-    private long awaitedEpoch;
+    private final MetadataRequest.PassBarrier request;
+    private final long awaitedEpoch;
+    private boolean hasEnded;
     private int resendsSinceProgress;
     private int resendCount;
 
-    BarrierWait(MetadataLog.Setup setup, TopologySource topology) {
+    BarrierWait(MetadataLog.Setup setup, TopologySource topology, MetadataRequest.PassBarrier request) {
+        this.request = request;
+        this.awaitedEpoch = setup.local().knowledge().topologyEpoch();
         this.topology = topology;
         this.setup = setup;
         this.self = setup.settings().node();
     }
 
-    void begin(MetadataRequest.PassBarrier next) {
-        request = next;
-        awaitedEpoch = setup.local().knowledge().topologyEpoch();
-        resendsSinceProgress = 0;
-        resendCount = 0;
-        confirmedEpochs.clear();
-        obstacles.clear();
-        resend();
+    boolean hasEnded() {
+        return hasEnded;
     }
 
     void resend() {
-        var pending = request;
-        if (pending == null) {
+        if (hasEnded) {
             return;
         }
-        for (var node : pending.barrier().nodes()) {
+        for (var node : request.barrier().nodes()) {
             if (!isConfirmedBy(node)) {
-                setup.send(node, new MetadataMessage.Await(awaitedEpoch, pending.planned()));
+                setup.send(node, new MetadataMessage.Await(awaitedEpoch, request.planned()));
             }
         }
-        setup.timers().startSingleTimer(Resend.INSTANCE, RESEND_INTERVAL);
+        setup.timers().startSingleTimer(new Resend(request.replyTo()), RESEND_INTERVAL);
         Probe.BARRIER_RESENT.reachIf(resendsSinceProgress > 0);
         resendsSinceProgress++;
         resendCount++;
@@ -80,7 +73,7 @@ final class BarrierWait {
     }
 
     void onReached(NodeId node, MetadataMessage.Reached reached) {
-        boolean isAwaited = request != null && reached.epoch() >= awaitedEpoch && !isConfirmedBy(node);
+        boolean isAwaited = !hasEnded && reached.epoch() >= awaitedEpoch && !isConfirmedBy(node);
         if (!isAwaited) {
             return;
         }
@@ -102,17 +95,16 @@ final class BarrierWait {
 
     /** Notes an obstacle. A disk may recover before the timeout, but only a repair ends a quarantine. */
     void onBlocked(NodeId node, MetadataMessage.Blocked blocked) {
-        var pending = request;
-        if (pending == null || isConfirmedBy(node)) {
+        if (hasEnded || isConfirmedBy(node)) {
             return;
         }
         obstacles.put(node, blocked);
         var alive = setup.local().knowledge().alive(self);
-        boolean isIndispensable = pending.barrier()
+        boolean isIndispensable = request.barrier()
                 .waitingFor(other -> !other.equals(node), alive)
                 .contains(node);
         if (blocked.obstacle() == Obstacle.CORRUPT_REPLICA && isIndispensable) {
-            end(pending, blockedBy(node, blocked));
+            end(blockedBy(node, blocked));
         }
     }
 
@@ -127,25 +119,24 @@ final class BarrierWait {
 
     /** Ends the barrier if it has passed, if a required node is down, or if it has timed out. */
     void endIfDecided() {
-        var pending = request;
-        if (pending == null) {
+        if (hasEnded) {
             return;
         }
         var alive = setup.local().knowledge().alive(self);
-        var waiting = pending.barrier().waitingFor(this::isConfirmedBy, alive);
+        var waiting = request.barrier().waitingFor(this::isConfirmedBy, alive);
         var down = waiting.stream()
-                .filter(node -> pending.barrier().required().contains(node))
+                .filter(node -> request.barrier().required().contains(node))
                 .filter(alive.negate())
                 .toList();
         if (waiting.isEmpty()) {
-            end(pending, new SchemaOutcome.Changed(setup.local().schema(), new TreeSet<>()));
+            end(new SchemaOutcome.Changed(setup.local().schema(), new TreeSet<>()));
         } else if (!down.isEmpty()) {
             Probe.BARRIER_FAILED.reach();
             var reason = "a node that must send or receive data is down: " + down
                     + ". Start it, or remove it if it will not return";
-            end(pending, new SchemaOutcome.Unconfirmed(Obstacle.NODE_DOWN, down, reason));
+            end(new SchemaOutcome.Unconfirmed(Obstacle.NODE_DOWN, down, reason));
         } else if (resendsSinceProgress > RESENDS_MAX) {
-            end(pending, timeoutOf(List.copyOf(waiting)));
+            end(timeoutOf(List.copyOf(waiting)));
         }
     }
 
@@ -168,9 +159,9 @@ final class BarrierWait {
         return new SchemaOutcome.Unconfirmed(blocked.obstacle(), List.of(node), reason);
     }
 
-    private void end(MetadataRequest.PassBarrier pending, SchemaOutcome outcome) {
-        request = null;
-        setup.timers().cancel(Resend.INSTANCE);
-        pending.replyTo().tell(outcome);
+    private void end(SchemaOutcome outcome) {
+        hasEnded = true;
+        setup.timers().cancel(new Resend(request.replyTo()));
+        request.replyTo().tell(outcome);
     }
 }

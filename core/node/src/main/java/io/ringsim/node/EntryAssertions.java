@@ -31,6 +31,12 @@ final class EntryAssertions {
         for (var placement : nextTopology.placements()) {
             isValid &= checkPlacement(base, next, placement);
         }
+        for (var change : base.topology().replicationChanges()) {
+            boolean isFinishing = next.keyspaces().contains(change.target())
+                    && !next.schema().tables(change.keyspace()).isEmpty();
+            isValid &= !isFinishing
+                    || Assertion.FINISH_FOLLOWS_SWITCH.check(change.isSwitching(), TRANSITION_FORMAT, next, base);
+        }
         for (var departure : nextTopology.departures()) {
             if (departure.epoch() == next.epoch()) {
                 isValid &= checkDeparture(base, next, departure);

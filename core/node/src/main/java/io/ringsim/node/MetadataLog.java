@@ -1,5 +1,8 @@
 package io.ringsim.node;
 
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.DeadLetterSuppression;
@@ -160,8 +163,10 @@ final class MetadataLog {
     private final MembershipRecords records;
     private final TopologySource topology;
     private final RegainedRanges regainedRanges;
-    private final BarrierWait barrier;
     private final ForkDetector forks;
+
+    /** The latest barrier of each requester: the running operation, and the driver of changes of replication. */
+    private final Map<ActorRef<? super SchemaOutcome>, BarrierWait> barriers = new LinkedHashMap<>();
 
     /** The latest request of each proposer that is ahead, to be answered after catching up. */
     private final SortedMap<NodeId, ToVoter> postponedRequests = new TreeMap<>();
@@ -208,7 +213,6 @@ final class MetadataLog {
         this.proposer = new MetadataProposer(setup, pushes, this::learn);
         this.requestHandler = new MetadataRequestHandler(setup, topology, proposer);
         this.records = new MembershipRecords(setup, topology, proposer);
-        this.barrier = new BarrierWait(setup, topology);
         this.forks = new ForkDetector(setup, proposer, this::onMembership);
         this.acceptor = new MetadataAcceptor(setup, this::maybeSave, records::scheduleProposalIfNeeded);
         setup.owner().onStep(MetadataStep.LOADED, savedState);
@@ -251,8 +255,8 @@ final class MetadataLog {
         } else if (event instanceof RegainedRanges.Event task) {
             regainedRanges.on(task);
             saveAndApplyChanges();
-        } else if (event == BarrierWait.Resend.INSTANCE) {
-            barrier.resend();
+        } else if (event instanceof BarrierWait.Resend resend) {
+            Optional.ofNullable(barriers.get(resend.requester())).ifPresent(BarrierWait::resend);
         } else if (event == ForkDetector.Timer.COMPARE) {
             forks.compare();
         } else if (event == Timer.FETCH) {
@@ -267,7 +271,10 @@ final class MetadataLog {
 
     private void onRequest(MetadataRequest request) {
         if (request instanceof MetadataRequest.PassBarrier pass) {
-            barrier.begin(pass);
+            barriers.values().removeIf(BarrierWait::hasEnded);
+            var barrier = new BarrierWait(setup, topology, pass);
+            barriers.put(pass.replyTo(), barrier);
+            barrier.resend();
         } else if (request instanceof MetadataRequest.Recover) {
             recoverWithoutMajority(request);
         } else {
@@ -301,7 +308,7 @@ final class MetadataLog {
         } else if (message instanceof MetadataMessage.Reached reached) {
             onReached(peer, reached);
         } else if (message instanceof MetadataMessage.Blocked blocked) {
-            barrier.onBlocked(peer, blocked);
+            barriers.values().forEach(barrier -> barrier.onBlocked(peer, blocked));
         } else if (message instanceof MetadataMessage.Filled filled) {
             regainedRanges.onFilled(filled);
             maybeSave();
@@ -334,7 +341,7 @@ final class MetadataLog {
         if (reached.epoch() > state().epoch()) {
             fetchFrom(peer);
         }
-        barrier.onReached(peer, reached);
+        barriers.values().forEach(barrier -> barrier.onReached(peer, reached));
         topology.onReached(peer);
     }
 
@@ -553,7 +560,7 @@ final class MetadataLog {
     /** Updates the node's view of the ring to the entry. The new view may end a barrier, or call for a proposal. */
     private void useTopology(ClusterMetadata entry) {
         topology.follow(entry);
-        barrier.endIfDecided();
+        barriers.values().forEach(BarrierWait::endIfDecided);
         records.scheduleProposalIfNeeded();
     }
 

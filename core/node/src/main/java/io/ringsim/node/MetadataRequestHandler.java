@@ -1,5 +1,7 @@
 package io.ringsim.node;
 
+import io.ringsim.metadata.ReplicationChange;
+import io.ringsim.operation.TopologyProtocol;
 import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataMessage.Agreed;
@@ -42,7 +44,7 @@ final class MetadataRequestHandler {
             proposer.enqueue(new Task(
                     Kind.CHANGE,
                     entry -> change.change().apply(entry, setup.asVoter()),
-                    (entry, isChanged) -> replyWhenServed(entry, replyTo),
+                    (entry, isChanged) -> onTopologyChangeEnded(entry, isChanged, replyTo),
                     replyTo::tell));
         } else {
             proposer.enqueue(new Task(
@@ -51,6 +53,15 @@ final class MetadataRequestHandler {
                     (entry, isChanged) -> replyWhenFollowed(entry, replyTo),
                     replyTo::tell));
         }
+    }
+
+    /** The last entry of a change of replication also changes the schema, so all nodes must hear of it. */
+    private void onTopologyChangeEnded(
+            ClusterMetadata entry, boolean isChanged, ActorRef<? super SchemaOutcome> replyTo) {
+        if (isChanged && !entry.schema().equals(local.schema())) {
+            publish(entry, setup.context().getSystem().ignoreRef());
+        }
+        replyWhenServed(entry, replyTo);
     }
 
     /** Returns whether this node's view of the ring already reflects the topology of the entry. */
@@ -95,9 +106,21 @@ final class MetadataRequestHandler {
                 .isPresent();
         proposer.enqueue(new Task(
                 hasNoEffect ? Kind.CONFIRM : Kind.CHANGE,
-                entry -> isBasedOn(request, entry) ? entry.with(request.change().apply(entry.schema())) : entry,
+                entry -> isBasedOn(request, entry) && !needsNewerFormat(request, entry) ? apply(request, entry) : entry,
                 (entry, isChanged) -> onSchemaChangeEnded(request, entry, isChanged),
                 request.replyTo()::tell));
+    }
+
+    private ClusterMetadata apply(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
+        var schema = request.change().apply(entry.schema());
+        return setup.settings().operations().topologyProtocol() == TopologyProtocol.LOG
+                ? ReplicationChange.request(entry, schema, self)
+                : entry.with(schema);
+    }
+
+    private boolean needsNewerFormat(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
+        return entry.format().agreed() < ReplicationChange.FORMAT
+                && !apply(request, entry).topology().replicationChanges().isEmpty();
     }
 
     private static boolean isBasedOn(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
@@ -108,6 +131,9 @@ final class MetadataRequestHandler {
         var replyTo = request.replyTo();
         if (isChanged) {
             publish(entry, replyTo);
+        } else if (isBasedOn(request, entry) && needsNewerFormat(request, entry)) {
+            replyTo.tell(new SchemaOutcome.Refused("The replication of a keyspace with tables cannot change during an"
+                    + " upgrade, because hosts of the earlier release would not stream its data. Upgrade all hosts first"));
         } else if (isBasedOn(request, entry)) {
             replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
         } else {

@@ -1,5 +1,6 @@
 package io.ringsim.node;
 
+import io.ringsim.operation.logged.ReplicationDriver;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -289,6 +290,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final Optional<ActorRef<BootstrapTokenService.Command>> bootstrapTokens;
 
     private @Nullable ActorRef<Removals.Command> removals;
+    private @Nullable ActorRef<Operation.Command> replicationDriver;
     private final AtomicReference<@Nullable ChangeProgress> progress = new AtomicReference<>();
     private int operationCount;
     private @Nullable ActorRef<LoadBroadcast.Command> loadBroadcast;
@@ -532,7 +534,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Behavior<Command> onChangeSchema(ChangeSchema change) {
         return onMetadata(new MetadataLog.Requested(
-                new MetadataRequest.ChangeSchema(Optional.of(change.from()), any -> change.to(), change.replyTo())));
+                new MetadataRequest.ChangeSchema(Optional.of(change.from()), any -> change.to(), AlterReply.addressFor(change, getContext()))));
     }
 
     private Behavior<Command> onMetadata(MetadataLog.Event event) {
@@ -551,7 +553,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Behavior<Command> onRepairStreamed(Repairs.Streamed streamed) {
-        return report(new StreamedForPeer(settings.node(), streamed.repair(), streamed.event()));
+        return report(new StreamedForPeer(settings.node(), streamed.request(), streamed.event()));
     }
 
     private Behavior<Command> onRemovalStreamed(Removals.Streamed streamed) {
@@ -674,6 +676,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
         localState.setKnowledge(knowledge);
         sharedRingSnapshot.set(ringSnapshot());
         operations.tell(new Operation.RingChanged(knowledge));
+        if (replicationDriver != null) {
+            replicationDriver.tell(new Operation.RingChanged(knowledge));
+        } else if (ReplicationDriver.isDueOn(settings.node(), knowledge)) {
+            var context = newOperationContext(getContext().getSystem().ignoreRef());
+            replicationDriver = getContext().spawn(ReplicationDriver.create(context, knowledge), "replication-driver");
+            getContext().watch(replicationDriver);
+        }
         localState.notifyWatchers();
     }
 

@@ -4,7 +4,7 @@ import io.ringsim.metadata.SavedMetadata.Unfilled;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
-import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,12 +26,12 @@ final class RangeGains {
             if (old.isEmpty()) {
                 continue;
             }
-            var oldStrategy = old.get().keyspace().replication();
-            var ranges = gainedRanges(change, oldStrategy, keyspace.replication());
+            var oldKeyspace = old.get().keyspace();
+            var ranges = gainedRanges(change, oldKeyspace, keyspace);
             var lost = KeyspaceRanges.of(
                     keyspace.name(), losses.stream().map(RangeLoss::ranges).toList());
             if (!lost.isEmpty()) {
-                var current = RangeLoss.rangesOf(change.self(), change.view(), keyspace.replication());
+                var current = RangeLoss.rangesOf(change.self(), change.view(), keyspace);
                 var keptThroughout = TokenRange.difference(TokenRange.difference(current, ranges), lost);
                 var withRegained = TokenRange.difference(current, keptThroughout);
                 Probe.RANGE_REGAINED_UNNOTICED.reachIf(
@@ -40,9 +40,9 @@ final class RangeGains {
             }
             var gained = new KeyspaceRanges(keyspace.name(), ranges);
             Predicate<TokenRange> wasReplicated =
-                    range -> change.isReplica(change.oldView(), oldStrategy, range.right())
+                    range -> change.isReplica(change.oldView(), oldKeyspace, range.right())
                             && lost.stream().noneMatch(part -> part.contains(range.right()));
-            if (checkGains(gained, change, wasReplicated, keyspace.replication())) {
+            if (checkGains(gained, change, wasReplicated, keyspace)) {
                 change.sourcesOfGainedRanges(gained).forEach(part -> gains.addAll(change.follow(part)));
             }
         }
@@ -59,8 +59,8 @@ final class RangeGains {
             KeyspaceRanges gained,
             RangeSources change,
             Predicate<TokenRange> wasReplicated,
-            ReplicationStrategy strategy) {
-        for (var pending : change.view().futureRangesOf(change.self(), strategy)) {
+            Keyspace keyspace) {
+        for (var pending : change.view().futureRangesOf(change.self(), keyspace)) {
             boolean isSafe = wasReplicated.test(pending)
                     || gained.ranges().stream().anyMatch(range -> range.contains(pending.right()));
             Assertion.GAINED_RANGES_ARE_SET_ASIDE.check(
@@ -73,18 +73,17 @@ final class RangeGains {
 
     /** Returns the node's current and pending ranges after the change, minus those that it had before the change. */
     private static List<TokenRange> gainedRanges(
-            RangeSources change, ReplicationStrategy oldStrategy, ReplicationStrategy strategy) {
+            RangeSources change, Keyspace oldKeyspace, Keyspace keyspace) {
         var self = change.self();
         var oldView = change.oldView();
         var view = change.view();
-        var ranges = new ArrayList<>(view.futureRangesOf(self, strategy));
-        if (ranges.isEmpty() && view.ring().equals(oldView.ring()) && strategy.equals(oldStrategy)) {
+        var ranges = new ArrayList<>(view.futureRangesOf(self, keyspace));
+        if (ranges.isEmpty() && view.ring().equals(oldView.ring()) && keyspace.equals(oldKeyspace)) {
             return ranges;
         }
-        var oldRanges = new ArrayList<>(oldStrategy.rangesOf(oldView.ring(), self));
-        oldRanges.addAll(oldView.futureRangesOf(self, oldStrategy));
+        var oldRanges = RangeLoss.rangesOf(self, oldView, oldKeyspace);
         var unchanged = new HashSet<>(oldRanges);
-        for (var range : strategy.rangesOf(view.ring(), self)) {
+        for (var range : keyspace.replication().rangesOf(view.ring(), self)) {
             if (!unchanged.contains(range)) {
                 ranges.add(range);
             }

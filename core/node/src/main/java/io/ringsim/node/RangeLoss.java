@@ -1,5 +1,6 @@
 package io.ringsim.node;
 
+import io.ringsim.ring.Keyspace;
 import io.ringsim.metadata.OwnershipChange;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
@@ -25,12 +26,16 @@ record RangeLoss(KeyspaceRanges ranges, OwnershipChange cause) {
         }
         for (var keyspace : step.before().keyspaces()) {
             var view = step.oldView();
-            var strategy = keyspace.replication();
-            var kept = rangesOf(step.self(), view, strategy);
+            var current = keyspace;
+            var kept = rangesOf(step.self(), view, current);
             for (var change : changes) {
                 view = view.withReplaced(change.nodes(), change.states());
-                strategy = change.replicationOf(keyspace.name()).orElse(strategy);
-                var lost = TokenRange.difference(kept, rangesOf(step.self(), view, strategy));
+                var replication = change.replicationOf(keyspace.name());
+                if (replication.isPresent()) {
+                    current = new Keyspace(keyspace.name(), replication.get());
+                    view = view.withAltering(List.of());
+                }
+                var lost = TokenRange.difference(kept, rangesOf(step.self(), view, current));
                 if (!lost.isEmpty()) {
                     losses.add(new RangeLoss(new KeyspaceRanges(keyspace.name(), lost), change));
                     kept = TokenRange.difference(kept, lost);
@@ -41,9 +46,9 @@ record RangeLoss(KeyspaceRanges ranges, OwnershipChange cause) {
     }
 
     /** Returns the natural and pending ranges of a node. */
-    static List<TokenRange> rangesOf(NodeId node, RingView view, ReplicationStrategy strategy) {
-        var ranges = new ArrayList<>(strategy.rangesOf(view.ring(), node));
-        ranges.addAll(view.futureRangesOf(node, strategy));
+    static List<TokenRange> rangesOf(NodeId node, RingView view, Keyspace keyspace) {
+        var ranges = new ArrayList<>(keyspace.replication().rangesOf(view.ring(), node));
+        ranges.addAll(view.futureRangesOf(node, keyspace));
         return ranges;
     }
 

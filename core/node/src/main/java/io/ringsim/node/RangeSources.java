@@ -1,5 +1,7 @@
 package io.ringsim.node;
 
+import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.metadata.RingTopology.Departure;
@@ -40,19 +42,19 @@ record RangeSources(
 
     /** Returns ranges that the node gains with the later entry, each with its replicas at the earlier one. */
     List<Unfilled> sourcesOfGainedRanges(KeyspaceRanges gained) {
-        var strategy = replication(before, gained).orElseThrow();
+        var strategy = keyspaceOf(before, gained).orElseThrow().replication();
         return groupBySources(gained, token -> Optional.of(strategy.replicas(oldView.ring(), token)));
     }
 
     /** Returns the parts of the ranges that are still unfilled at the later entry, with their sources then. */
     List<Unfilled> follow(Unfilled unfilled) {
-        var oldStrategy = replication(before, unfilled.ranges());
-        var strategy = replication(entry, unfilled.ranges());
-        if (oldStrategy.isEmpty() || strategy.isEmpty()) {
+        var oldKeyspace = keyspaceOf(before, unfilled.ranges());
+        var keyspace = keyspaceOf(entry, unfilled.ranges());
+        if (oldKeyspace.isEmpty() || keyspace.isEmpty()) {
             return List.of();
         }
         return groupBySources(
-                unfilled.ranges(), token -> follow(unfilled.sources(), token, oldStrategy.get(), strategy.get()));
+                unfilled.ranges(), token -> follow(unfilled.sources(), token, oldKeyspace.get(), keyspace.get()));
     }
 
     /**
@@ -61,8 +63,9 @@ record RangeSources(
      * has received its data or no longer replicates it.
      */
     private Optional<List<NodeId>> follow(
-            List<NodeId> sources, Token token, ReplicationStrategy oldStrategy, ReplicationStrategy strategy) {
-        // A change of replication streams nothing, so only the former strategy shows where data has moved.
+            List<NodeId> sources, Token token, Keyspace oldKeyspace, Keyspace keyspace) {
+        // Only the former strategy shows where the changes of the ring have moved data.
+        var oldStrategy = oldKeyspace.replication();
         var replicasAfterMoves = oldStrategy.replicas(view.ring(), token);
         var receivers = new ArrayList<>(replicasAfterMoves);
         receivers.removeAll(oldStrategy.replicas(oldView.ring(), token));
@@ -71,10 +74,10 @@ record RangeSources(
         // A source that is alive but no longer a replica has streamed its data to the new replicas.
         boolean isHandedOver = !replicasAfterMoves.containsAll(survivingSources);
         boolean hasLiveSource = survivingSources.stream().anyMatch(isUp);
-        boolean wasAlreadyReplica = isReplica(oldView, oldStrategy, token);
+        boolean wasAlreadyReplica = isReplica(oldView, oldKeyspace, token);
         boolean hasStreamed = isHandedOver ? wasAlreadyReplica : hasLiveSource && wasSwitching(oldStrategy, token);
         boolean hasReceived = receivers.contains(self) && hasStreamed;
-        if (hasReceived || !isReplica(view, strategy, token)) {
+        if (hasReceived || isFilledByAlter(oldKeyspace, token) || !isReplica(view, keyspace, token)) {
             return Optional.empty();
         }
         var nextSources = new TreeSet<>(survivingSources);
@@ -83,19 +86,30 @@ record RangeSources(
             nextSources.addAll(receivers);
         }
         nextSources.remove(self);
-        nextSources.retainAll(strategy.replicas(view.ring(), token));
+        nextSources.retainAll(keyspace.replication().replicas(view.ring(), token));
         return Optional.of(List.copyOf(nextSources));
     }
 
+    /** Returns whether a change of replication that was adding this node at the earlier entry has finished since. */
+    private boolean isFilledByAlter(Keyspace oldKeyspace, Token token) {
+        var target = oldView.altering().get(oldKeyspace.name());
+        return target != null
+                && target.replicas(oldView.ring(), token).contains(self)
+                && !oldKeyspace.replication().replicas(oldView.ring(), token).contains(self)
+                && entry.history().changesAfter(before.epoch()).stream()
+                        .anyMatch(change -> change.replicationOf(oldKeyspace.name()).equals(Optional.of(target)));
+    }
+
     /** Returns the ranges of other nodes whose last replica the later entry removes or replaces. */
-    List<TokenRange> orphanedRanges(ReplicationStrategy strategy) {
+    List<TokenRange> orphanedRanges(Keyspace keyspace) {
+        var strategy = keyspace.replication();
         var ring = oldView.ring();
         return goneNodes().stream()
                 .filter(ring::isMember)
                 .filter(node -> !view.ring().isMember(node) || statusOf(node) == Status.HIBERNATE)
                 .flatMap(node -> strategy.rangesOf(ring, node).stream())
                 .filter(range -> strategy.replicas(ring, range.right()).stream().allMatch(this::isGone))
-                .filter(range -> !isReplica(view, strategy, range.right()))
+                .filter(range -> !isReplica(view, keyspace, range.right()))
                 .toList();
     }
 
@@ -142,8 +156,9 @@ record RangeSources(
     }
 
     /** Returns whether the node is a replica of the token in a view, or after one of its pending changes. */
-    boolean isReplica(RingView ringView, ReplicationStrategy strategy, Token token) {
-        return ringsOf(ringView).anyMatch(ring -> strategy.replicas(ring, token).contains(self));
+    boolean isReplica(RingView ringView, Keyspace keyspace, Token token) {
+        return keyspace.replication().replicas(ringView.ring(), token).contains(self)
+                || ringView.futureRings(keyspace).stream().anyMatch(ring -> ring.replicas(token).contains(self));
     }
 
     private static Stream<TokenRing> ringsOf(RingView ringView) {
@@ -151,10 +166,10 @@ record RangeSources(
                 .filter(ring -> ring.size() > 0);
     }
 
-    private static Optional<ReplicationStrategy> replication(ClusterMetadata metadata, KeyspaceRanges ranges) {
+    private static Optional<Keyspace> keyspaceOf(ClusterMetadata metadata, KeyspaceRanges ranges) {
         return metadata.schema()
                 .keyspace(ranges.keyspace())
-                .map(definition -> definition.keyspace().replication());
+                .map(KeyspaceDefinition::keyspace);
     }
 
     /** Splits ranges into parts that have one set of replicas in each ring, and groups the parts by their sources. */

@@ -39,7 +39,7 @@ final class RetainedCopies {
                     .keyspace(keyspace.name())
                     .map(KeyspaceDefinition::keyspace)
                     .orElse(keyspace);
-            var orphaned = new KeyspaceRanges(keyspace.name(), change.orphanedRanges(oldKeyspace.replication()));
+            var orphaned = new KeyspaceRanges(keyspace.name(), change.orphanedRanges(oldKeyspace));
             retained.add(new SavedMetadata.Retained(orphaned, setup.nowSeconds(), /* isOrphaned= */ true));
         }
         for (var loss : losses) {

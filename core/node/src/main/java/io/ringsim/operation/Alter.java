@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A request to change the replication factor of keyspaces, like {@code ALTER KEYSPACE}. No data is streamed: new
- * replicas lack their data until each node is repaired. Immutable.
+ * A request to change the replication factor of keyspaces, like {@code ALTER KEYSPACE}. The operation completes
+ * once the new replicas have their data. A scenario of a Cassandra profile streams nothing, so each node needs a repair
+ * afterwards. Immutable.
  *
  * @param node the node that makes the schema change
  * @param keyspace the keyspace to change, or empty for all keyspaces except the unaltered system keyspaces
@@ -45,7 +46,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
 
     static final RequestForm FORM = RequestForm.of(
             OperationKind.ALTER,
-            "Changes the replication factor of a keyspace. Run repair afterwards to populate new replicas.",
+            "Changes the replication factor of a keyspace, and streams to the new replicas. A Cassandra profile needs a repair instead.",
             List.of(
                     Field.required(FACTOR, Kind.COUNT, "the new replication factor", "2"),
                     Field.optional("keyspace", Kind.KEYSPACE, "change only this keyspace", "shop"),
@@ -70,6 +71,18 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     /** {@return a copy that changes the replication factor only in this datacenter} */
     public Alter withDatacenter(String name) {
         return new Alter(node, keyspace, replicas, Optional.of(name));
+    }
+
+    /** {@return the request that a node reports with its streams for a keyspace, whichever request began the change} */
+    @API(status = API.Status.INTERNAL)
+    public static Alter streamsOf(NodeId driver, String keyspace) {
+        return new Alter(driver, Optional.of(keyspace), /* replicas= */ 0, Optional.empty());
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public boolean ownsStreamsOf(Request reported) {
+        return reported instanceof Alter other && (keyspace.isEmpty() || keyspace.equals(other.keyspace));
     }
 
     private static Request read(Arguments values) {
@@ -183,7 +196,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     @API(status = API.Status.INTERNAL)
     public Schema applyTo(Schema schema, TopologyRules rules) {
         var defined =
-                schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
+                schema.keyspaces().stream().map(KeyspaceDefinition::requested).toList();
         var next = schema;
         for (var altered : selectKeyspaces(applyTo(defined, rules), rules)) {
             next = next.withDefinition(schema.keyspaces().stream()

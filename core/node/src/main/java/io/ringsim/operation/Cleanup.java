@@ -58,6 +58,6 @@ public record Cleanup(NodeId node) implements Request {
         return Stream.concat(keyspaces.stream(), choice.rules().unalteredSystemKeyspaces(keyspaces).stream())
                 .anyMatch(keyspace -> !view.pendingRanges(keyspace.replication())
                         .rangesOf(node)
-                        .isEmpty());
+                        .isEmpty() || view.altering().containsKey(keyspace.name()));
     }
 }

@@ -91,6 +91,13 @@ public enum OperationKind {
         return effects.contains(effect);
     }
 
+    /** Like {@link #has(Effect)}, except that an alter streams if it goes through the metadata log. */
+    public boolean has(Effect effect, TopologyProtocol protocol) {
+        return this == ALTER && protocol == TopologyProtocol.LOG
+                ? effect == REASSIGNS_RANGES || effect == STREAMS_GAINED_RANGES
+                : has(effect);
+    }
+
     /** Returns the name in plans, scenarios and reports. */
     @Override
     public String toString() {

@@ -103,6 +103,12 @@ public interface Request {
                 : Refusal.down(node());
     }
 
+    /** {@return whether the streams that a peer reports for the given request belong to this one} */
+    @API(status = API.Status.INTERNAL)
+    default boolean ownsStreamsOf(Request reported) {
+        return equals(reported);
+    }
+
     /** {@return the token ring after the operation has completed} */
     @API(status = API.Status.INTERNAL)
     default TokenRing ringAfter(TokenRing ring) {

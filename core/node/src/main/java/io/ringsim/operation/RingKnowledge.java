@@ -1,5 +1,7 @@
 package io.ringsim.operation;
 
+import io.ringsim.ring.Status;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.Endpoint;
@@ -79,6 +81,34 @@ public record RingKnowledge(
     @API(status = API.Status.INTERNAL)
     public List<RingTopology.NodePlacement> placements() {
         return topology.map(RingTopology::placements).orElse(List.of());
+    }
+
+    /** {@return the pending changes of replication; none if the view comes from gossip} */
+    @API(status = API.Status.INTERNAL)
+    public List<ReplicationChange> replicationChanges() {
+        return topology.map(RingTopology::replicationChanges).orElse(List.of());
+    }
+
+    /** {@return the keyspace of that name, if it exists} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Keyspace> keyspace(String name) {
+        return keyspaces.stream()
+                .filter(keyspace -> keyspace.name().equals(name))
+                .findFirst();
+    }
+
+    /** {@return whether the log shows that a member's data will not return: it is being removed, or refills an empty disk} */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasLostData(NodeId node) {
+        return placementOf(node)
+                .filter(placement -> placement.status() == Status.REMOVING || placement.status() == Status.HIBERNATE)
+                .isPresent();
+    }
+
+    /** {@return a predicate that is true for the live members that have their data} */
+    @API(status = API.Status.INTERNAL)
+    public Predicate<NodeId> liveWithData(NodeId self) {
+        return alive(self).and(node -> view.ring().isMember(node) && !hasLostData(node));
     }
 
     /** {@return whether the metadata log has recorded that a node has left since the given epoch} */

@@ -1,5 +1,6 @@
 package io.ringsim.ring;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -37,6 +38,23 @@ public record ReplicaChange(TokenRange range, List<NodeId> before, List<NodeId> 
             }
         }
         return changes;
+    }
+
+    /** Returns the changes between two strategies on one ring. */
+    public static List<ReplicaChange> between(TokenRing ring, ReplicationStrategy before, ReplicationStrategy after) {
+        return ring.ranges().stream()
+                .map(range -> new ReplicaChange(
+                        range, before.replicas(ring, range.right()), after.replicas(ring, range.right())))
+                .filter(change -> !change.gaining().isEmpty() || !change.losing().isEmpty())
+                .toList();
+    }
+
+    /** Returns the change of only some of the replicas. */
+    public ReplicaChange restrictTo(Predicate<NodeId> isIncluded) {
+        return new ReplicaChange(
+                range,
+                before.stream().filter(isIncluded).toList(),
+                after.stream().filter(isIncluded).toList());
     }
 
     /** Returns the nodes that are members of only one of the rings, or have other tokens in each. */

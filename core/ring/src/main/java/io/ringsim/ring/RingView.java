@@ -1,5 +1,6 @@
 package io.ringsim.ring;
 
+import java.util.stream.Stream;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,9 @@ public final class RingView {
      */
     private record Transition(List<Endpoint> updates, RingView to) {}
 
+    /** The cache key of {@link #withAltering}. */
+    private record Altering(List<Keyspace> targets) {}
+
     private final TokenRing ring;
     private final SortedMap<NodeId, List<Token>> joining;
     private final SortedSet<NodeId> leaving;
@@ -46,6 +50,7 @@ public final class RingView {
     private final SortedMap<NodeId, Location> joinerLocations;
     private final SortedMap<NodeId, NodeId> replacing;
     private final SortedMap<NodeId, Integer> generations;
+    private final SortedMap<String, ReplicationStrategy> altering;
 
     // The remaining fields are caches, and are no part of the view's value.
     private final ConcurrentHashMap<ReplicationStrategy, PendingRanges> pendingByStrategy = new ConcurrentHashMap<>();
@@ -57,7 +62,7 @@ public final class RingView {
      */
     private final Map<Object, WeakReference<Object>> interned;
 
-    private final ConcurrentHashMap<ReplicationStrategy, Map<NodeId, List<TokenRange>>> gainsByStrategy =
+    private final ConcurrentHashMap<Keyspace, Map<NodeId, List<TokenRange>>> gainsByKeyspace =
             new ConcurrentHashMap<>();
 
     private volatile @Nullable Transition lastTransition;
@@ -83,6 +88,7 @@ public final class RingView {
         joinerLocations = Collections.unmodifiableSortedMap(builder.joinerLocations);
         replacing = Collections.unmodifiableSortedMap(builder.replacing);
         generations = Collections.unmodifiableSortedMap(builder.generations);
+        altering = builder.altering;
     }
 
     /** {@return a view without nodes} */
@@ -221,6 +227,16 @@ public final class RingView {
                         (node, generation) -> Math.max(generation, other.generation(node))));
     }
 
+    /** Returns a view in which exactly these keyspaces are changing their replication, each to the given one. */
+    public RingView withAltering(List<Keyspace> targets) {
+        var byName = new TreeMap<String, ReplicationStrategy>();
+        targets.forEach(target -> byName.put(target.name(), target.replication()));
+        return byName.equals(altering)
+                ? this
+                : applyChange(
+                        new Altering(targets), builder -> builder.altering = Collections.unmodifiableSortedMap(byName));
+    }
+
     /**
      * Returns the interned view that results from a change, and computes it only if it is not cached.
      *
@@ -306,6 +322,11 @@ public final class RingView {
         return moving;
     }
 
+    /** {@return an unmodifiable map from each keyspace that is changing its replication to the new one} */
+    public SortedMap<String, ReplicationStrategy> altering() {
+        return altering;
+    }
+
     /** {@return the known generation of a member or joining node, or 0 for any other node} */
     public int generation(NodeId node) {
         return generations.getOrDefault(node, 0);
@@ -345,6 +366,29 @@ public final class RingView {
         return List.copyOf(targets);
     }
 
+    /** Returns the nodes that receive a write to a keyspace, including those that a change of its replication adds. */
+    public List<NodeId> writeTargets(Keyspace keyspace, Token token) {
+        var targets = writeTargets(keyspace.replication(), token);
+        var target = altering.get(keyspace.name());
+        return target == null
+                ? targets
+                : Stream.concat(targets.stream(), target.replicas(ring, token).stream())
+                        .distinct()
+                        .toList();
+    }
+
+    /** Returns where a keyspace has its replicas after each change in progress, if only that change completes. */
+    public List<ReplicatedRing> futureRings(Keyspace keyspace) {
+        var target = altering.get(keyspace.name());
+        if (target == null && futureRings().isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        futureRings().values().stream().map(future -> new ReplicatedRing(future, keyspace.replication())),
+                        Stream.ofNullable(target).map(replication -> new ReplicatedRing(ring, replication)))
+                .toList();
+    }
+
     /** Returns, for each node that joins, leaves or moves, the ring that results if only its change completes. */
     public SortedMap<NodeId, TokenRing> futureRings() {
         var cached = futureRings;
@@ -359,18 +403,24 @@ public final class RingView {
         return cached;
     }
 
-    /** Returns the ranges that a node replicates in one of the {@link #futureRings}, but not in the current ring. */
-    public List<TokenRange> futureRangesOf(NodeId node, ReplicationStrategy strategy) {
-        return gainsByStrategy.computeIfAbsent(strategy, this::computeGains).getOrDefault(node, List.of());
+    /** Returns the ranges of a keyspace that a node replicates after one of the changes in progress, but not now. */
+    public List<TokenRange> futureRangesOf(NodeId node, Keyspace keyspace) {
+        return gainsByKeyspace.computeIfAbsent(keyspace, this::computeGains).getOrDefault(node, List.of());
     }
 
-    private Map<NodeId, List<TokenRange>> computeGains(ReplicationStrategy strategy) {
-        var byNode = new TreeMap<NodeId, List<TokenRange>>();
+    private Map<NodeId, List<TokenRange>> computeGains(Keyspace keyspace) {
+        var changes = new ArrayList<ReplicaChange>();
         for (var future : futureRings().values()) {
-            for (var change : ReplicaChange.between(ring, future, strategy)) {
-                for (var node : change.gaining()) {
-                    byNode.computeIfAbsent(node, any -> new ArrayList<>()).add(change.range());
-                }
+            changes.addAll(ReplicaChange.between(ring, future, keyspace.replication()));
+        }
+        var target = altering.get(keyspace.name());
+        if (target != null) {
+            changes.addAll(ReplicaChange.between(ring, keyspace.replication(), target));
+        }
+        var byNode = new TreeMap<NodeId, List<TokenRange>>();
+        for (var change : changes) {
+            for (var node : change.gaining()) {
+                byNode.computeIfAbsent(node, any -> new ArrayList<>()).add(change.range());
             }
         }
         return byNode;
@@ -413,6 +463,7 @@ public final class RingView {
                         && joinerLocations.equals(view.joinerLocations)
                         && replacing.equals(view.replacing)
                         && generations.equals(view.generations)
+                        && altering.equals(view.altering)
                         && ring.equals(view.ring));
     }
 

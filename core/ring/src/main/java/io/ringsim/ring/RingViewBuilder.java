@@ -1,5 +1,6 @@
 package io.ringsim.ring;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +19,7 @@ final class RingViewBuilder {
     final SortedMap<NodeId, Location> joinerLocations;
     final SortedMap<NodeId, NodeId> replacing;
     final SortedMap<NodeId, Integer> generations;
+    SortedMap<String, ReplicationStrategy> altering = Collections.emptySortedMap();
 
     RingViewBuilder(TokenRing ring) {
         this.ring = ring;
@@ -37,6 +39,7 @@ final class RingViewBuilder {
         joinerLocations = new TreeMap<>(view.joinerLocations());
         replacing = new TreeMap<>(view.replacing());
         generations = new TreeMap<>(view.generations());
+        altering = view.altering();
     }
 
     /**

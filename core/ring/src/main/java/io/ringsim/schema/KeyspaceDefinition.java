@@ -1,5 +1,6 @@
 package io.ringsim.schema;
 
+import org.apiguardian.api.API;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.ReplicationStrategy;
 import java.util.Collections;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The definition of a keyspace. Immutable.
  *
- * @param keyspace the name and replication strategy
+ * @param keyspace the name and the replication strategy in effect, which lags behind the options while their change streams
  * @param replication the replication options as specified, including {@code class}
  */
 public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, SortedMap<String, String> replication)
@@ -38,6 +39,29 @@ public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, Sorte
     public KeyspaceDefinition withReplication(ReplicationStrategy strategy) {
         var changed = of(new Keyspace(keyspace.name(), strategy));
         return new KeyspaceDefinition(changed.keyspace(), durableWrites, changed.replication());
+    }
+
+    /** {@return the keyspace with the strategy of the options, which is in effect once their change has finished} */
+    @API(status = API.Status.INTERNAL)
+    public Keyspace requested() {
+        if (replication.equals(of(keyspace).replication())) {
+            return keyspace;
+        }
+        var options = new TreeMap<>(replication);
+        var className = options.remove("class");
+        return new Keyspace(keyspace.name(), ReplicationStrategy.of(className, options));
+    }
+
+    /** {@return whether the strategy of the options is not in effect yet} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isChangingReplication() {
+        return !keyspace.equals(requested());
+    }
+
+    /** {@return a copy with the same options, and another strategy in effect} */
+    @API(status = API.Status.INTERNAL)
+    public KeyspaceDefinition inEffect(Keyspace current) {
+        return new KeyspaceDefinition(current, durableWrites, replication);
     }
 
     static Name nameOf(String keyspace) {

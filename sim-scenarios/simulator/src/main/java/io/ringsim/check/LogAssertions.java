@@ -180,6 +180,7 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
         var chosenEntry = chosenEntries.get(link);
         return chosenEntry != null
                 && chosenEntry.view().ring().equals(view.ring())
+                && chosenEntry.view().altering().equals(view.altering())
                 && chosenEntry.view().futureRings().equals(view.futureRings());
     }
 

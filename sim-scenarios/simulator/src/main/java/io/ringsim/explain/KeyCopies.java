@@ -1,5 +1,6 @@
 package io.ringsim.explain;
 
+import io.ringsim.ring.Keyspace;
 import io.ringsim.check.client.StoredValues;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ReadOutcome;
@@ -166,7 +167,7 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     private String describeReplicas(NodeId coordinator, Coordinator.RingSnapshot ring) {
         var naturalReplicas = replication.get().replicas(ring.view().ring(), key.token());
         var replicas = new StringJoiner(", ");
-        for (var node : ring.view().writeTargets(replication.get(), key.token())) {
+        for (var node : ring.view().writeTargets(new Keyspace(table.keyspace(), replication.get()), key.token())) {
             boolean isUp = node.equals(coordinator) || ring.up().contains(node);
             replicas.add(node + (naturalReplicas.contains(node) ? "" : " (pending)") + (isUp ? "" : " (down)"));
         }

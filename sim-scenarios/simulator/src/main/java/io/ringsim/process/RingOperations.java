@@ -166,7 +166,7 @@ final class RingOperations {
 
     void onStreamedForPeer(Node.StreamedForPeer part) {
         for (var operation : unfinished.keySet()) {
-            if (operation.isFor(part.request())) {
+            if (operation.ownsStreamsOf(part.request())) {
                 operation.progress().add(ring.now(), part.event());
             }
         }

@@ -1,5 +1,6 @@
 package io.ringsim.process;
 
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Completed;
@@ -26,6 +27,7 @@ public final class TrackedOperation {
     private final Optional<Request> request;
     private final NodeId node;
     private final Duration startedAt;
+    private final TopologyProtocol protocol;
     private final StreamTotals progress = new StreamTotals();
     private final List<String> warnings = new ArrayList<>();
     private boolean wasInterrupted;
@@ -39,6 +41,7 @@ public final class TrackedOperation {
         this.node = node;
         this.request = request;
         this.startedAt = ring.now();
+        this.protocol = ring.settings().operations().topologyProtocol();
     }
 
     static TrackedOperation of(RunningRing ring, Request request) {
@@ -124,7 +127,7 @@ public final class TrackedOperation {
 
     /** {@return whether the operation has a request whose kind has the given effect} */
     public boolean hasEffect(Effect effect) {
-        return request.filter(requested -> requested.kind().has(effect)).isPresent();
+        return request.filter(requested -> requested.kind().has(effect, protocol)).isPresent();
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
@@ -134,7 +137,7 @@ public final class TrackedOperation {
 
     /** {@return whether this is a completed repair of all the node's data} */
     public boolean hasRepaired() {
-        return isCompleted() && isFor(new Repair(node, RepairOptions.ALL));
+        return isCompleted() && request.equals(Optional.of(new Repair(node, RepairOptions.ALL)));
     }
 
     /** {@return whether this is a completed repair of the node's ranges or primary ranges of a keyspace, on all replicas} */
@@ -157,8 +160,9 @@ public final class TrackedOperation {
                 .isPresent();
     }
 
-    boolean isFor(Request other) {
-        return request.filter(other::equals).isPresent();
+    /** Returns whether the streams that a node reports for a request belong to this operation. */
+    public boolean ownsStreamsOf(Request reported) {
+        return request.filter(own -> own.ownsStreamsOf(reported)).isPresent();
     }
 
     /** {@return the dead member that the operation replaces or removes, if any} */

@@ -107,7 +107,7 @@ public final class TrafficRouter {
     private static Map<List<NodeId>, List<TokenRange>> groupByReplicas(List<TokenRange> ranges, Placement placement) {
         var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
         for (var range : ranges) {
-            var replicas = placement.view.writeTargets(placement.keyspace.replication(), range.right());
+            var replicas = placement.view.writeTargets(placement.keyspace, range.right());
             byReplicas.computeIfAbsent(replicas, any -> new ArrayList<>()).add(range);
         }
         return byReplicas;

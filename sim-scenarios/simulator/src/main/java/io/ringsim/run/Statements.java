@@ -303,7 +303,7 @@ final class Statements {
         var sentTo = knowledge
                 .map(RingKnowledge::view)
                 .filter(view -> view.ring().size() > 0)
-                .map(view -> view.writeTargets(replication, key.token()))
+                .map(view -> view.writeTargets(new Keyspace(table.keyspace(), replication), key.token()))
                 .orElse(List.of());
         return new StatementAttempt.Row(new PartitionId(table, key), replication, sentTo, timestamp);
     }

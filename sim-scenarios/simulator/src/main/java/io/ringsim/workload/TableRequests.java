@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.ring.Keyspace;
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
@@ -167,7 +168,7 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
         return new KnownReplicas(
                 contact.changes(),
                 request instanceof Write
-                        ? contact.view().writeTargets(contact.replication(), token)
+                        ? contact.view().writeTargets(new Keyspace(table.keyspace(), contact.replication()), token)
                         : contact.replication().replicas(contact.view().ring(), token),
                 contact.unknownMembers());
     }

@@ -1,5 +1,7 @@
 package io.ringsim.cql.ddl;
 
+import java.util.List;
+import io.ringsim.schema.KeyspaceDefinition;
 import static com.datastax.oss.protocol.internal.ProtocolConstants.ConsistencyLevel.QUORUM;
 import static io.ringsim.cql.response.CqlError.check;
 
@@ -35,6 +37,9 @@ public record PreparedSchemaStatement(
         implements Prepared {
     /** The limit on the serialized schema, which every node holds, stores and sends as a whole. */
     private static final int MAX_SCHEMA_BYTES = 2 << 20;
+
+    private static final String STREAMING_WARNING = "Streaming to the new replicas continues, and needs no repair. The"
+            + " former replication applies until it has ended; ringsim status shows the change meanwhile.";
 
     private static final WireCodec CODEC = new WireCodec(MAX_SCHEMA_BYTES);
 
@@ -124,7 +129,7 @@ public record PreparedSchemaStatement(
                 .forEach(required -> roles.check(login.user(), required.permission(), required.resource()));
     }
 
-    private static StatementStep onOutcome(SchemaOutcome outcome, SchemaChange change) {
+    private StatementStep onOutcome(SchemaOutcome outcome, SchemaChange change) {
         if (outcome instanceof SchemaOutcome.Refused refused) {
             throw CqlError.invalid(refused.reason());
         } else if (outcome instanceof SchemaOutcome.Unavailable unavailable) {
@@ -134,7 +139,14 @@ public record PreparedSchemaStatement(
             throw new CqlError(
                     new WriteTimeout(timeout.reason(), QUORUM, timeout.received(), timeout.required(), "CAS"));
         }
-        return new StatementStep.Done(change.response());
+        boolean isStreaming = statement instanceof Statement.AlterKeyspace alter
+                && ((SchemaOutcome.Changed) outcome)
+                        .now()
+                        .keyspace(alter.name())
+                        .filter(KeyspaceDefinition::isChangingReplication)
+                        .isPresent();
+        return new StatementStep.Done(
+                isStreaming ? change.response().withWarnings(List.of(STREAMING_WARNING)) : change.response());
     }
 
     private SchemaChange computeChange(Schema from, long micros, Optional<Login> login) {

@@ -3,8 +3,12 @@ package io.ringsim.cql.ddl;
 import java.util.Collections;
 import java.util.List;
 
-/** The datacenter of each node, against which a keyspace's replication settings are validated. */
-public record TopologySummary(List<String> datacenterOfNodes) {
+/**
+ * The datacenter of each node, against which a keyspace's replication settings are validated.
+ *
+ * @param streamsToNewReplicas whether a change of replication streams its data, so that it needs no repair
+ */
+public record TopologySummary(List<String> datacenterOfNodes, boolean streamsToNewReplicas) {
     public TopologySummary {
         datacenterOfNodes = List.copyOf(datacenterOfNodes);
     }

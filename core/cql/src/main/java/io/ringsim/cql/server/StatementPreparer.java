@@ -172,9 +172,10 @@ public final class StatementPreparer {
     }
 
     private TopologySummary topologySummary() {
-        var members = latest.state().knowledge().view().members();
+        var knowledge = latest.state().knowledge();
+        var members = knowledge.view().members();
         return new TopologySummary(
-                members.stream().map(StatementPreparer::datacenter).toList());
+                members.stream().map(StatementPreparer::datacenter).toList(), knowledge.topology().isPresent());
     }
 
     private static String datacenter(Endpoint member) {

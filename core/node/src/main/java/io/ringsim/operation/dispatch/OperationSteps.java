@@ -1,5 +1,11 @@
 package io.ringsim.operation.dispatch;
 
+import java.util.Optional;
+import java.time.Duration;
+import io.ringsim.operation.step.ReplicationWait;
+import io.ringsim.operation.service.Removals;
+import io.ringsim.operation.Operation;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
@@ -44,45 +50,60 @@ public final class OperationSteps {
 
     /** Creates the behavior of the actor that runs the request. Must be called on the node's actor. */
     public static Behavior<Command> create(OperationContext operation, Request request, RingKnowledge knowledge) {
-        BiFunction<Steps, TopologyOperations, Behavior<Command>> firstStep = switch (request.kind()) {
-            case BOOTSTRAP -> (steps, topology) -> topology.bootstrap((Bootstrap) request, knowledge);
-            case JOIN -> (steps, topology) -> topology.join((Join) request, knowledge);
-            case REPLACE -> (steps, topology) -> topology.replace((Replace) request, knowledge);
-            case DECOMMISSION -> (steps, topology) -> topology.decommission((Decommission) request, knowledge);
-            case MOVE -> (steps, topology) -> topology.move((Move) request, knowledge);
-            case REMOVE -> {
-                var removals = operation.actors().removals().get();
-                yield (steps, topology) -> topology.refresh(
+        var removals = request instanceof RemoveNode
+                ? Optional.of(operation.actors().removals().get())
+                : Optional.<ActorRef<Removals.Command>>empty();
+        return Steps.begin(operation, steps -> {
+            Steps.Next begin = latest -> begin(operation, steps, request, latest, removals);
+            var wait = new ReplicationWait(operation, steps, any -> true);
+            return switch (request.kind()) {
+                // A repair may be what a blocked change needs.
+                case REPAIR -> wait.begin(knowledge, Duration.ZERO, begin, (later, why) -> begin.apply(later));
+                case DECOMMISSION, REBUILD, CLEANUP, LOAD_SNAPSHOT ->
+                    wait.begin(
+                            knowledge,
+                            ReplicationWait.GRACE_PERIOD,
+                            begin,
+                            (later, why) -> steps.end(new Operation.Refused(why)));
+                default -> begin.apply(knowledge);
+            };
+        });
+    }
+
+    private static Behavior<Command> begin(
+            OperationContext operation,
+            Steps steps,
+            Request request,
+            RingKnowledge knowledge,
+            Optional<ActorRef<Removals.Command>> removals) {
+        var topology = topologyOperations(operation, steps);
+        return switch (request.kind()) {
+            case BOOTSTRAP -> topology.bootstrap((Bootstrap) request, knowledge);
+            case JOIN -> topology.join((Join) request, knowledge);
+            case REPLACE -> topology.replace((Replace) request, knowledge);
+            case DECOMMISSION -> topology.decommission((Decommission) request, knowledge);
+            case MOVE -> topology.move((Move) request, knowledge);
+            case REMOVE ->
+                topology.refresh(
                         knowledge,
-                        new RemoveNodeSteps(operation, steps, topology, removals, (RemoveNode) request)::begin);
-            }
-            case ASSASSINATE ->
-                (steps, topology) -> topology.refresh(
+                        new RemoveNodeSteps(operation, steps, topology, removals.orElseThrow(), (RemoveNode) request)::begin);
+            case ASSASSINATE -> topology.refresh(
                         knowledge, new AssassinateSteps(operation, steps, topology, (Assassinate) request)::begin);
-            case REBUILD ->
-                (steps, topology) -> RebuildSteps.begin(operation, steps, topology, (Rebuild) request, knowledge);
-            case REPAIR ->
-                (steps, topology) -> RepairSteps.begin(operation, steps, topology, (Repair) request, knowledge);
+            case REBUILD -> RebuildSteps.begin(operation, steps, topology, (Rebuild) request, knowledge);
+            case REPAIR -> RepairSteps.begin(operation, steps, topology, (Repair) request, knowledge);
             case STREAM_RANGES ->
-                (steps, topology) ->
                         new StreamRangesSteps(operation, steps, topology, (StreamRanges) request).begin(knowledge);
-            case CLEANUP ->
-                (steps, topology) -> new CleanupSteps(operation, steps, topology, (Cleanup) request).begin(knowledge);
+            case CLEANUP -> new CleanupSteps(operation, steps, topology, (Cleanup) request).begin(knowledge);
             case LOAD_SNAPSHOT ->
-                (steps, topology) ->
                         LoadSnapshotSteps.begin(operation, steps, topology, (LoadSnapshot) request, knowledge);
-            case SNAPSHOT ->
-                (steps, topology) -> new StoreSteps(operation, steps).takeSnapshot((TakeSnapshot) request, knowledge);
-            case CLEAR_SNAPSHOT ->
-                (steps, topology) -> new StoreSteps(operation, steps).clearSnapshot((ClearSnapshot) request);
-            case FLUSH -> (steps, topology) -> new StoreSteps(operation, steps).flush();
-            case DRAIN -> (steps, topology) -> new StoreSteps(operation, steps).drain((Drain) request, knowledge);
-            case ALTER -> (steps, topology) -> new MetadataSteps(operation, steps).alter((Alter) request, knowledge);
-            case UNSAFE_RECOVER ->
-                (steps, topology) -> new MetadataSteps(operation, steps).recover((UnsafeRecover) request, knowledge);
+            case SNAPSHOT -> new StoreSteps(operation, steps).takeSnapshot((TakeSnapshot) request, knowledge);
+            case CLEAR_SNAPSHOT -> new StoreSteps(operation, steps).clearSnapshot((ClearSnapshot) request);
+            case FLUSH -> new StoreSteps(operation, steps).flush();
+            case DRAIN -> new StoreSteps(operation, steps).drain((Drain) request, knowledge);
+            case ALTER -> new MetadataSteps(operation, steps).alter((Alter) request, knowledge);
+            case UNSAFE_RECOVER -> new MetadataSteps(operation, steps).recover((UnsafeRecover) request, knowledge);
             case RESTART, RESUME -> throw new IllegalArgumentException("no request has the kind " + request.kind());
         };
-        return Steps.begin(operation, steps -> firstStep.apply(steps, topologyOperations(operation, steps)));
     }
 
     private static TopologyOperations topologyOperations(OperationContext operation, Steps steps) {

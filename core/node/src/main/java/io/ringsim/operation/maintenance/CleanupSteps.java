@@ -44,7 +44,7 @@ public record CleanupSteps(OperationContext operation, Steps steps, TopologyOper
         boolean gainsNothing = knowledge.keyspaces().stream()
                 .allMatch(keyspace -> knowledge
                         .view()
-                        .futureRangesOf(operation.node(), keyspace.replication())
+                        .futureRangesOf(operation.node(), keyspace)
                         .isEmpty());
         if (operation.settings().rules().checksPendingRangesForCleanup()
                 && !Assertion.CLEANUP_KEEPS_GAINED_RANGES.check(

@@ -1,5 +1,15 @@
 package io.ringsim.operation.maintenance;
 
+import java.util.function.Predicate;
+import java.util.TreeMap;
+import java.util.Set;
+import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.operation.step.ReplicationWait;
+import io.ringsim.operation.Operation.Failure;
+import io.ringsim.operation.Operation.Cause;
+import io.ringsim.metadata.ReplicationChange;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Alter;
@@ -31,17 +41,50 @@ public record MetadataSteps(OperationContext operation, Steps steps) {
                         schema -> request.applyTo(schema, operation.settings().rules()),
                         replyTo),
                 knowledge,
-                (later, outcome) -> onAltered(request, outcome));
+                (later, outcome) -> onAltered(request, later, outcome));
     }
 
-    private Behavior<Command> onAltered(Alter request, SchemaOutcome outcome) {
+    private Behavior<Command> onAltered(Alter request, RingKnowledge knowledge, SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Failure failure) {
             return failure instanceof SchemaOutcome.TimedOut ? steps.fail(failure) : steps.refuse(failure);
         }
-        var late = ((SchemaOutcome.Changed) outcome).late();
+        var changed = (SchemaOutcome.Changed) outcome;
+        if (changed.late().contains(operation.node())) {
+            return steps.fail(Failure.of(
+                    Cause.DISK_FAILED,
+                    "the change has begun, but " + operation.node() + " cannot save it; check its disk",
+                    operation.node()));
+        }
+        var targets = changed.now().keyspaces().stream()
+                .filter(definition -> request.keyspace().stream().allMatch(definition.keyspace().name()::equals))
+                .map(KeyspaceDefinition::requested)
+                .toList();
+        // The log forgets a change when it finishes, so what it lacks is noted while it is pending.
+        var missing = new TreeMap<String, List<MissingData>>();
+        Predicate<ReplicationChange> isOwn = change -> {
+            missing.put(change.keyspace(), targets.contains(change.target()) ? change.missing() : List.of());
+            return targets.contains(change.target());
+        };
+        Steps.Next complete = later -> {
+            var lacking = missing.values().stream().flatMap(List::stream).toList();
+            return complete(request, later, targets, new Completed(List.of(), lacking), changed.late());
+        };
+        return new ReplicationWait(operation, steps, isOwn)
+                .begin(knowledge, ReplicationWait.GRACE_PERIOD, complete, (later, why) -> steps.fail(why));
+    }
+
+    private Behavior<Command> complete(
+            Alter request, RingKnowledge knowledge, List<Keyspace> targets, Completed outcome, Set<NodeId> late) {
+        boolean isSuperseded = knowledge.topology().isPresent()
+                && !knowledge.keyspaces().containsAll(targets);
+        if (isSuperseded) {
+            return steps.fail(Failure.of(
+                    Cause.CONCURRENT_CHANGE, "the keyspace was altered again or dropped before the change had finished"));
+        }
+        steps.reportMissing(outcome.missing());
         return steps.completeAfter(
                 request.fixedDelay(operation.settings()),
-                new Completed(List.of()),
+                outcome,
                 "replication altered" + (late.isEmpty() ? "" : "; not yet applied on " + late));
     }
 

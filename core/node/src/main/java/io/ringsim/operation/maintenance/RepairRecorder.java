@@ -1,5 +1,6 @@
 package io.ringsim.operation.maintenance;
 
+import io.ringsim.ring.Keyspace;
 import akka.actor.typed.Behavior;
 import io.ringsim.data.TableId;
 import io.ringsim.metadata.MetadataRequest;
@@ -141,7 +142,7 @@ final class RepairRecorder {
             List<TokenRange> ranges,
             Steps.Next next) {
         for (var range : ranges) {
-            var targets = planned.view().writeTargets(strategy, range.right());
+            var targets = planned.view().writeTargets(new Keyspace(session.keyspace(), strategy), range.right());
             Assertion.RECORDED_REPAIR_HAD_ALL_REPLICAS.require(
                     replicas.responses().keySet().containsAll(targets), "%s has the replicas %s", range, targets);
         }

@@ -34,7 +34,7 @@ public sealed interface RepairMessage extends WireMessage {
     long id();
 
     /** A request from the repair coordinator to a replica. */
-    sealed interface Request extends RepairMessage permits Validate, Sync, Refetch, GetState, RecordRepair {}
+    sealed interface Request extends RepairMessage permits Validate, Sync, Fetch, Refetch, GetState, RecordRepair {}
 
     /** A replica's response. {@link Trees} may be split over several messages. */
     sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, State, InProgress, Failure {}
@@ -89,6 +89,23 @@ public sealed interface RepairMessage extends WireMessage {
         }
     }
 
+    /** Asks a replica to fetch ranges for a change of replication. Cassandra has no such verb, so it counts as a sync request. */
+    record Fetch(long id, List<Transfer> transfers) implements Request {
+        public Fetch {
+            transfers = List.copyOf(transfers);
+        }
+
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES + (long) RANGE_BYTES * transfers.size();
+        }
+
+        @Override
+        public String kind() {
+            return "SYNC_REQ";
+        }
+    }
+
     /**
      * One batch of the requested Merkle tree leaves.
      *
@@ -121,7 +138,7 @@ public sealed interface RepairMessage extends WireMessage {
      */
     record Part(TableId table, TokenRange range, int depth, int first, Bytes hashes) {}
 
-    /** Withdraws a {@link Sync}, and cancels its streams. Cassandra has no such verb, so it counts as a sync request. */
+    /** Withdraws a {@link Sync} or a {@link Fetch}, and cancels its streams. Cassandra has no such verb, so it counts as a sync request. */
     record Abort(long id) implements RepairMessage {
         @Override
         public long wireBytes() {

@@ -1,5 +1,10 @@
 package io.ringsim.operation.service;
 
+import java.util.List;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.Alter;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.DeadLetterSuppression;
@@ -37,7 +42,8 @@ import java.util.function.LongFunction;
 
 /**
  * Handles repair messages on a node. As a replica, builds Merkle trees and syncs ranges for any repair coordinator. For
- * a repair that this node coordinates, sends the requests and collects the responses.
+ * a repair that this node coordinates, sends the requests and collects the responses. A change of replication uses the
+ * same path for its {@link RepairMessage.Fetch}.
  *
  * <p>A request is repeated until it is answered, as in CASSANDRA-18816. A replica ignores a request that it is running.
  * With {@link Improvement#BOUNDED_WAITS_FOR_REPLICAS} it responds instead, and a request without any response fails.
@@ -73,8 +79,8 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     public sealed interface Command extends DeadLetterSuppression {}
 
-    /** A stream event from syncing ranges for a repair. */
-    public record Streamed(Repair repair, RangeStreamer.Event event) {}
+    /** A stream event from streaming ranges for a repair or an alter. */
+    public record Streamed(Request request, RangeStreamer.Event event) {}
 
     /**
      * Sends a repair request to a replica, which may be the local node. Replies at most once.
@@ -89,13 +95,18 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             ActorRef<? super Operation.RepairResponded> replyTo)
             implements Command {}
 
-    /** Forgets all outstanding requests. A node coordinates one repair at a time. */
+    /** Forgets the outstanding requests of a repair. A node coordinates one repair at a time. */
     public enum Abandon implements Command {
         INSTANCE
     }
 
-    /** Cancels the streams of all outstanding requests on their replicas, and forgets the requests. */
+    /** Cancels the streams of a repair's outstanding requests on their replicas, and forgets the requests. */
     public enum Abort implements Command {
+        INSTANCE
+    }
+
+    /** Like {@link Abort}, for the outstanding {@link RepairMessage.Fetch} requests. */
+    public enum AbortFetches implements Command {
         INSTANCE
     }
 
@@ -117,7 +128,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     private record PendingRequest(SendRequest command, MerkleTreeAssembler assembler) {}
 
     /** A sync that this node is running for a repair coordinator. */
-    private record Exchange(NodeId requester, long id, Repair repair) {}
+    private record Exchange(NodeId requester, long id, Request request) {}
 
     /** Identifies a request that this node is running as a replica. */
     private record Running(NodeId requester, long id) {}
@@ -161,8 +172,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                 .onMessage(SendRequest.class, this::onSendRequest)
                 .onMessage(Resend.class, this::onResend)
                 .onMessage(FromPeer.class, from -> onMessage(from.peer(), from.message()))
-                .onMessageEquals(Abandon.INSTANCE, this::onAbandon)
-                .onMessageEquals(Abort.INSTANCE, this::onAbort)
+                .onMessageEquals(Abandon.INSTANCE, () -> abandon(pendingIds(/* areFetches= */ false)))
+                .onMessageEquals(Abort.INSTANCE, () -> abort(pendingIds(/* areFetches= */ false)))
+                .onMessageEquals(AbortFetches.INSTANCE, () -> abort(pendingIds(/* areFetches= */ true)))
                 .onMessage(Hashed.class, this::onHashed)
                 .onMessage(StoreReplied.class, this::onStoreReplied)
                 .onMessage(StreamEventReceived.class, received -> onStreamEvent(received.event()))
@@ -171,15 +183,23 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     /** Stops repeating the requests of a repair session that has failed, or of a repair that has ended. */
-    private Behavior<Command> onAbandon() {
-        pendingRequests.keySet().forEach(timers::cancel);
-        pendingRequests.clear();
+    private Behavior<Command> abandon(List<Long> ids) {
+        ids.forEach(timers::cancel);
+        ids.forEach(pendingRequests::remove);
         return this;
     }
 
-    private Behavior<Command> onAbort() {
-        pendingRequests.forEach((id, pending) -> send(pending.command().replica(), new RepairMessage.Abort(id)));
-        return onAbandon();
+    private Behavior<Command> abort(List<Long> ids) {
+        ids.forEach(id -> send(requireNonNull(pendingRequests.get(id)).command().replica(), new RepairMessage.Abort(id)));
+        return abandon(ids);
+    }
+
+    private List<Long> pendingIds(boolean areFetches) {
+        return pendingRequests.entrySet().stream()
+                .filter(pending -> areFetches
+                        == pending.getValue().command().request().apply(pending.getKey()) instanceof RepairMessage.Fetch)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Behavior<Command> onSendRequest(SendRequest command) {
@@ -246,6 +266,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             setup.store().tell(new Maintenance.Refetch(refetch.phase(), refetch.table(), spawnResponder(key)));
         } else if (request instanceof RepairMessage.GetState get) {
             setup.store().tell(new Maintenance.GetRepairState(get.ranges(), spawnResponder(key)));
+        } else if (request instanceof RepairMessage.Fetch fetch) {
+            var alter = Alter.streamsOf(requester, fetch.transfers().get(0).keyspace());
+            startPlan(new Exchange(requester, id, alter), "Replication change", fetch.transfers(), List.of());
         } else if (!validatedFor.contains(requester)) {
             // This node has restarted since it built its trees, so the compared data may be gone. In Cassandra, a
             // restarted replica no longer knows the parent repair session.
@@ -256,12 +279,14 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                     .tell(new Maintenance.RecordRepair(
                             repair.ranges(), repair.tables(), repair.startSeconds(), spawnResponder(key)));
         } else {
-            startSync(requester, (RepairMessage.Sync) request);
+            var sync = (RepairMessage.Sync) request;
+            var exchange = new Exchange(requester, id, new Repair(requester, sync.options()));
+            startPlan(exchange, RangeStreamer.REPAIR, sync.transfers(), sync.tables());
         }
     }
 
     private void reportProgress(NodeId requester, RepairMessage.Request request, int reportCount) {
-        if (request instanceof RepairMessage.Sync || reportCount <= STORE_REPORTS_MAX) {
+        if (request instanceof RepairMessage.Sync || request instanceof RepairMessage.Fetch || reportCount <= STORE_REPORTS_MAX) {
             send(requester, new RepairMessage.InProgress(request.id(), request instanceof RepairMessage.Validate));
         } else {
             var why = Failure.of(Cause.DISK_FAILED, "its disk has not completed the request in 3 hours", setup.node());
@@ -274,7 +299,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             var exchange = entry.getValue();
             if (exchange.requester().equals(requester) && exchange.id() == id) {
                 setup.streamer()
-                        .tell(new RangeStreamer.Cancel(entry.getKey(), requester + " has cancelled its repair"));
+                        .tell(new RangeStreamer.Cancel(entry.getKey(), requester + " has cancelled its " + exchange.request().nodetoolName()));
             }
         }
     }
@@ -322,18 +347,12 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         return this;
     }
 
-    private void startSync(NodeId requester, RepairMessage.Sync sync) {
-        var planId = setup.node() + "-" + setup.generation() + "-repair-" + planCount;
+    private void startPlan(Exchange exchange, String name, List<Transfer> transfers, List<TableId> tables) {
+        var planId = setup.node() + "-" + setup.generation() + "-" + exchange.request().name() + "-" + planCount;
         planCount++;
-        exchangesByPlanId.put(planId, new Exchange(requester, sync.id(), new Repair(requester, sync.options())));
+        exchangesByPlanId.put(planId, exchange);
         setup.streamer()
-                .tell(new RangeStreamer.Stream(
-                        planId,
-                        RangeStreamer.REPAIR,
-                        sync.transfers(),
-                        Optional.empty(),
-                        sync.tables(),
-                        streamEventAdapter));
+                .tell(new RangeStreamer.Stream(planId, name, transfers, Optional.empty(), tables, streamEventAdapter));
     }
 
     private Behavior<Command> onStreamEvent(RangeStreamer.Event event) {
@@ -342,7 +361,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             throw new IllegalStateException(setup.node() + " received an event for stream plan " + event.plan()
                     + ", which has already finished");
         }
-        setup.subscriber().tell(new Streamed(exchange.repair(), event));
+        setup.subscriber().tell(new Streamed(exchange.request(), event));
         if (event instanceof RangeStreamer.Finished finished) {
             exchangesByPlanId.remove(event.plan());
             runningRequests.remove(new Running(exchange.requester(), exchange.id()));

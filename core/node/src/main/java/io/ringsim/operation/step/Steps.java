@@ -204,6 +204,13 @@ public final class Steps {
         return awaiting(condition, knowledge, next, onTimeout);
     }
 
+    /** Continues as soon as the condition holds. The caller must know why that wait ends. */
+    public Behavior<Command> awaitIndefinitely(Predicate<RingKnowledge> condition, RingKnowledge knowledge, Next next) {
+        return condition.test(knowledge)
+                ? next.apply(knowledge)
+                : awaiting(condition, knowledge, next, /* onTimeout= */ any -> Behaviors.same());
+    }
+
     private Behavior<Command> awaiting(
             Predicate<RingKnowledge> condition, RingKnowledge knowledge, Next next, Next onTimeout) {
         return Behaviors.receive(Command.class)

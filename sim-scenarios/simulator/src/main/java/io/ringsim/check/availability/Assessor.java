@@ -209,7 +209,8 @@ final class Assessor {
                 view,
                 ringsAfter.computeIfAbsent(view, NaiveReplicas::ringAfterChanges),
                 keyspace.replication(),
-                state.knowledge().placements());
+                state.knowledge().placements(),
+ state.knowledge().topology().flatMap(topology -> topology.replicationChangeOf(keyspace.name())));
     }
 
     /**

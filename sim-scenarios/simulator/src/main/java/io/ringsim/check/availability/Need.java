@@ -1,5 +1,7 @@
 package io.ringsim.check.availability;
 
+import io.ringsim.metadata.ReplicationChange;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.NodeId;
@@ -36,12 +38,14 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
      *
      * @param after the ring after all pending changes; empty if that ring depends on the order in which they complete
      * @param logged the positions of nodes in the ring, as recorded in the metadata log
+     * @param alter the pending change of the keyspace's replication
      */
     record Placement(
             RingView view,
             Optional<TokenRing> after,
             ReplicationStrategy replication,
-            List<RingTopology.NodePlacement> logged) {
+            List<RingTopology.NodePlacement> logged,
+ Optional<ReplicationChange> alter) {
         List<NodeId> naturalReplicas(Token token) {
             return replication.replicas(view.ring(), token);
         }
@@ -54,21 +58,32 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         }
 
         /** Returns the ring after each logged change. */
-        private List<TokenRing> futureRings() {
-            return ringsAfter(logged.stream());
+        private List<ReplicatedRing> futureRings() {
+            return ringsAfter(logged.stream(), alter);
         }
 
         /**
          * Returns the ring after each logged change whose streaming has finished. Other changes do not affect reads.
          */
-        private List<TokenRing> futureRingsForReads() {
-            return ringsAfter(logged.stream().filter(RingTopology.NodePlacement::isSwitching));
+        private List<ReplicatedRing> futureRingsForReads() {
+            return ringsAfter(logged.stream().filter(RingTopology.NodePlacement::isSwitching), alter.filter(ReplicationChange::isSwitching));
         }
 
-        private List<TokenRing> ringsAfter(Stream<RingTopology.NodePlacement> changes) {
-            return changes.flatMap(
+        private List<ReplicatedRing> ringsAfter(Stream<RingTopology.NodePlacement> changes, Optional<ReplicationChange> altered) {
+            var moved = changes.flatMap(
                             change -> Stream.ofNullable(view.futureRings().get(change.node())))
-                    .toList();
+                    .map(ring -> new ReplicatedRing(ring, replication));
+            var replicated = altered.map(change -> new ReplicatedRing(view.ring(), change.target().replication()));
+            return Stream.concat(moved, replicated.stream()).toList();
+        }
+
+        private ReplicatedRing current() {
+            return new ReplicatedRing(view.ring(), replication);
+        }
+
+        /** Returns whether requests need nothing of a future ring, because it only lacks some of the replicas. */
+        private boolean isCovered(ReplicatedRing ring, Need futureReplicas) {
+            return futureReplicas.pending().isEmpty() && ring.replication().equals(replication);
         }
 
         private Predicate<NodeId> isInDatacenter(String datacenter) {
@@ -117,7 +132,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
 
     /** Returns the needs of a level, raised by one for each pending replica that counts for it. [CASSANDRA-833] */
     private List<Need> needsWithPendingReplicas(ConsistencyLevel level, Placement placement, String datacenter) {
-        return needsAtLevel(level, placement, placement.view().ring(), datacenter).stream()
+        return needsAtLevel(level, placement, placement.current(), datacenter).stream()
                 .map(need -> need.withCount(need.count() + need.pending().size()))
                 .toList();
     }
@@ -155,7 +170,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             ConsistencyLevel level, Placement placement, String datacenter, Token token, boolean isRead) {
         var currentReplicas = group(members, List.of(), spare);
         var needs = new ArrayList<>(
-                currentReplicas.needsAtLevel(level, placement, placement.view().ring(), datacenter));
+                currentReplicas.needsAtLevel(level, placement, placement.current(), datacenter));
 
         boolean readsOneReplica = level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE;
         if (isRead && !readsOneReplica) {
@@ -163,8 +178,8 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         }
 
         for (var ring : isRead ? placement.futureRingsForReads() : placement.futureRings()) {
-            var futureReplicas = replicasAfterChange(placement.replication().replicas(ring, token), spare);
-            if (futureReplicas.pending().isEmpty()) {
+            var futureReplicas = replicasAfterChange(ring.replicas(token), spare);
+            if (placement.isCovered(ring, futureReplicas)) {
                 continue;
             }
             for (var need : futureReplicas.needsAtLevel(level, placement, ring, datacenter)) {
@@ -187,10 +202,10 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     private List<Need> needsOfReadRepair(ConsistencyLevel level, Placement placement, String datacenter, Token token) {
         var needs = new ArrayList<Need>();
         for (var ring : placement.futureRings()) {
-            var futureReplicas = replicasAfterChange(placement.replication().replicas(ring, token), ANY_NUMBER);
+            var futureReplicas = replicasAfterChange(ring.replicas(token), ANY_NUMBER);
             for (var need : futureReplicas.needsAtLevel(level, placement, ring, datacenter)) {
                 int half = (need.nodes().size() + 1) / 2;
-                needs.add(need.withCount(futureReplicas.pending().isEmpty() ? 0 : Math.min(need.count(), half)));
+                needs.add(need.withCount(placement.isCovered(ring, futureReplicas) ? 0 : Math.min(need.count(), half)));
             }
         }
         return needs;
@@ -213,9 +228,9 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     }
 
     /** Returns how many nodes of this group a level needs: one need, or one per datacenter for EACH_QUORUM. */
-    private List<Need> needsAtLevel(ConsistencyLevel level, Placement placement, TokenRing ring, String datacenter) {
-        int factor = placement.replication().replicationFactor(ring);
-        var factors = ConsistencyLevel.datacenters(placement.replication());
+    private List<Need> needsAtLevel(ConsistencyLevel level, Placement placement, ReplicatedRing ring, String datacenter) {
+        int factor = ring.replication().replicationFactor(ring.ring());
+        var factors = ConsistencyLevel.datacenters(ring.replication());
         return switch (level) {
             case ANY, ONE -> requireAmong(1, any -> true);
             case TWO -> requireAmong(2, any -> true);

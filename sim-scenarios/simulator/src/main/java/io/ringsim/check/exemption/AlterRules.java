@@ -1,5 +1,6 @@
 package io.ringsim.check.exemption;
 
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.check.exemption.ReplicaOverlap.Reach;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
@@ -13,9 +14,10 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The rules by which a change of a keyspace's replication (an <em>alter</em>) weakens the guarantee of a write. As in
+ * The rules by which a change of a keyspace's replication (an <em>alter</em>) weakens the guarantee of a write. In
  * Cassandra, ALTER KEYSPACE streams no data, so the write stays where it was: a new replica lacks the write, and a
- * former replica no longer serves it.
+ * former replica no longer serves it. With the metadata log, an alter {@linkplain #streams streams}, and keeps the guarantee
+ * of any two levels that overlap under each of the factors.
  */
 record AlterRules(RunHistory history) {
     /**
@@ -28,9 +30,14 @@ record AlterRules(RunHistory history) {
      */
     record Overlap(int replicas, boolean isReduced, boolean areQuorums) {}
 
-    static Exemption alterExemption(PartitionId partition) {
+    boolean streams() {
+        return history.ring().settings().operations().topologyProtocol() == TopologyProtocol.LOG;
+    }
+
+    Exemption exemption(PartitionId partition) {
+        var reason = streams() ? "to or from a factor under which the levels do not overlap" : "which streams no data";
         return Rule.ALTERED_REPLICATION.because(
-                "the replication of " + partition.table().keyspace() + " was altered, which streams no data");
+                "the replication of " + partition.table().keyspace() + " was altered, " + reason);
     }
 
     /**
@@ -45,6 +52,9 @@ record AlterRules(RunHistory history) {
         var datacenter = write.coordinator()
                 .map(node -> history.ring().node(node).location().datacenter());
         var writer = new Reach(write.level(), datacenter.orElse(""));
+        if (streams()) {
+            return overlapUnderEachFactor(keyspace, writer, reader, from);
+        }
         // A repair has spread the write if a read of all replicas would have found it.
         var effectiveReader = isRepaired(write, readBegan) ? Reach.ALL : reader;
         int minOverlap = minOverlap(
@@ -59,9 +69,25 @@ record AlterRules(RunHistory history) {
     /** Returns the weakest guarantee between any two requests at QUORUM since a time. */
     Overlap quorumOverlap(PartitionId partition, Duration since) {
         var keyspace = partition.table().keyspace();
+        if (streams()) {
+            return overlapUnderEachFactor(keyspace, Reach.QUORUM, Reach.QUORUM, since);
+        }
         var used = strategiesInUse(keyspace, since, now());
         return compareWithUnaltered(
                 keyspace, Reach.QUORUM, Reach.QUORUM, minOverlap(keyspace, Reach.QUORUM, used, Reach.QUORUM, used));
+    }
+
+    private Overlap overlapUnderEachFactor(String keyspace, Reach writer, Reach reader, Duration since) {
+        var overlaps = history.rings().replications().strategiesSince(keyspace, since).stream()
+                .map(strategy -> overlapOf(List.of(strategy)))
+                .toList();
+        return new Overlap(
+                overlaps.stream()
+                        .mapToInt(overlap -> overlap.commonReplicas(writer, reader))
+                        .min()
+                        .orElseThrow(),
+                /* isReduced= */ false,
+                overlaps.stream().allMatch(overlap -> overlap.isQuorum(writer) && overlap.isQuorum(reader)));
     }
 
     private Overlap compareWithUnaltered(String keyspace, Reach writer, Reach reader, int minOverlap) {
@@ -103,11 +129,11 @@ record AlterRules(RunHistory history) {
         return history.rings().replications().isAlteredSince(partition.table().keyspace(), time);
     }
 
-    /** Returns whether an alter has taken replicas from the key of a write since the write began. */
+    /** Returns whether an alter has taken replicas from the key of a write since the write began, without streaming. */
     boolean isLoweredSince(AcknowledgedWrite write) {
         var strategies = strategiesSince(write.partition(), write.began());
         int factor = strategies.get(0).replicationFactor(history.ring().design().ring());
-        return overlapOf(strategies).commonReplicas(Reach.ALL, Reach.ALL) < factor;
+        return !streams() && overlapOf(strategies).commonReplicas(Reach.ALL, Reach.ALL) < factor;
     }
 
     /**

@@ -69,7 +69,7 @@ public final class ReadRules {
                 ? alters.overlap(write, since, since, reader, began)
                 : alters.overlap(write, write.began(), write.ended(), reader, began);
         if (overlap.replicas() <= 0 && alters.isAlteredSince(write.partition(), wasOnQuorum ? since : write.began())) {
-            return Optional.of(AlterRules.alterExemption(write.partition()));
+            return Optional.of(alters.exemption(write.partition()));
         }
         var openGaps = gapsOf(write.partition()).between(since, ended).findAffecting(write, overlap.areQuorums());
         var firstGapByOwner = new LinkedHashMap<NodeId, Gaps.Gap>();
@@ -119,7 +119,7 @@ public final class ReadRules {
         boolean isExplained = missingAfterAlterCount <= 0
                 || openGaps.findLosingIncrements(missingAfterAlterCount, incrementsAfterAlter, valueOf)
                         .isPresent();
-        return isExplained ? Optional.of(AlterRules.alterExemption(partition)) : Optional.empty();
+        return isExplained ? Optional.of(alters.exemption(partition)) : Optional.empty();
     }
 
     /** Returns why the conditional writes of a partition need not be linearizable. */
@@ -129,7 +129,7 @@ public final class ReadRules {
                 .findFirst()
                 .map(gap -> Rule.PAXOS_STATE_LOST.because(gap.exemption().evidence()))
                 .or(() -> mayQuorumsBeDisjoint(partition, since)
-                        ? Optional.of(AlterRules.alterExemption(partition))
+                        ? Optional.of(alters.exemption(partition))
                         : Optional.empty());
     }
 

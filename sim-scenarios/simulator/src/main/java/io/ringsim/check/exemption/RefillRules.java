@@ -37,7 +37,7 @@ public final class RefillRules {
     public static Optional<Exemption> excuseMissingRanges(RingInspector ring, NodeId node, boolean lacksOnlyNewRanges) {
         for (var gain : ring.operations()) {
             boolean hasGained = gain.hasRequestType(Alter.class)
-                    ? lacksOnlyNewRanges
+                    ? lacksOnlyNewRanges && gain.hasEffect(Effect.SKIPS_STREAMING)
                     : gain.hasRequestType(Join.class) && gain.node().equals(node);
             if (!gain.hasBegun() || !hasGained) {
                 continue;
@@ -111,7 +111,8 @@ public final class RefillRules {
         boolean hasDeath =
                 operations.stream().anyMatch(operation -> operation.deadNode().isPresent());
         return operations.stream()
-                .filter(gain -> gain.hasRequestType(Join.class)
+                .filter(gain -> gain.hasEffect(Effect.SKIPS_STREAMING))
+.filter(gain -> gain.hasRequestType(Join.class)
                         || (hasDeath && gain.hasRequestType(Alter.class) && gain.affectsKeyspace(keyspace)))
                 .findFirst()
                 .map(gain -> Rule.NOT_STREAMED.because(

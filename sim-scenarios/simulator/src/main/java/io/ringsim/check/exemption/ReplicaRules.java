@@ -485,7 +485,7 @@ public final class ReplicaRules {
      * excuse, unless the write's copies may be gone, or the write may exist only as a hint.
      */
     private Optional<Exemption> alteredReplication(AcknowledgedWrite write, NodeId replica) {
-        if (!alters.isAlteredSince(write.partition(), write.began())) {
+        if (alters.streams() || !alters.isAlteredSince(write.partition(), write.began())) {
             return Optional.empty();
         }
         boolean isOnFormerReplicas = write.level() != ConsistencyLevel.ANY
@@ -494,7 +494,7 @@ public final class ReplicaRules {
         boolean isRefilled = alters.isRepaired(write, ring.now()) || alters.isRebuilt(write, replica);
         return isOnFormerReplicas && isRefilled
                 ? Optional.empty()
-                : Optional.of(AlterRules.alterExemption(write.partition()));
+                : Optional.of(alters.exemption(write.partition()));
     }
 
     /**
@@ -562,7 +562,7 @@ public final class ReplicaRules {
         }
         lost = lost.or(() -> displacedHolder(write, holders));
         return lost.isEmpty() && alters.isLoweredSince(write)
-                ? Optional.of(AlterRules.alterExemption(write.partition()))
+                ? Optional.of(alters.exemption(write.partition()))
                 : lost;
     }
 

@@ -1,0 +1,115 @@
+package io.ringsim.metadata;
+
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.schema.Schema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A change of a keyspace's replication that has started, and has neither finished nor been taken back. Meanwhile, the
+ * keyspace's definition has the new options and the old strategy. Immutable.
+ *
+ * @param target the keyspace with its new replication
+ * @param epoch the entry that started the change
+ * @param driver the node that takes the change through its steps; the same for all changes of an entry
+ * @param isSwitching whether streaming has ended, so that reads need the new replicas too
+ * @param missing the data that the streams did not cover
+ * @param obstacle why the last attempt has failed; empty while an attempt runs
+ */
+public record ReplicationChange(
+        Keyspace target,
+        long epoch,
+        NodeId driver,
+        boolean isSwitching,
+        List<MissingData> missing,
+        Optional<Obstacle> obstacle) {
+    /** The first {@linkplain RingFormat format} whose members know these changes. */
+    public static final int FORMAT = 2;
+
+    /** The reason why a change cannot continue, and the nodes that cause it. */
+    public record Obstacle(String reason, List<NodeId> nodes) {}
+
+    public ReplicationChange {
+        missing = List.copyOf(missing);
+    }
+
+    /**
+     * Returns an entry with the requested schema, except that each keyspace with tables keeps its strategy. The entry
+     * starts, continues or takes back the change of that keyspace instead.
+     */
+    public static ClusterMetadata request(ClusterMetadata entry, Schema requested, NodeId proposer) {
+        var driver = entry.topology().replicationChanges().stream()
+                .map(ReplicationChange::driver)
+                .findFirst()
+                .orElse(proposer);
+        var changes = new ArrayList<ReplicationChange>();
+        var schema = requested;
+        for (var definition : requested.keyspaces()) {
+            var target = definition.requested();
+            var current = entry.schema()
+                    .keyspace(target.name())
+                    .filter(any -> !requested.tables(target.name()).isEmpty())
+                    .map(KeyspaceDefinition::keyspace)
+                    .orElse(target);
+            if (!current.equals(target)) {
+                changes.add(entry.topology()
+                        .replicationChangeOf(target.name())
+                        .filter(pending -> pending.target().equals(target))
+                        .orElse(new ReplicationChange(
+                                target,
+                                entry.epoch() + 1,
+                                driver,
+                                /* isSwitching= */ false,
+                                List.of(),
+                                Optional.empty())));
+            }
+            if (!current.equals(definition.keyspace())) {
+                schema = schema.withDefinition(definition.inEffect(current));
+            }
+        }
+        return entry.with(entry.topology().withReplicationChanges(changes)).with(schema);
+    }
+
+    public String keyspace() {
+        return target.name();
+    }
+
+    /** Returns whether both are steps of one change. */
+    public boolean isSameAs(ReplicationChange other) {
+        return epoch == other.epoch && target.equals(other.target);
+    }
+
+    public ReplicationChange withDriver(NodeId node) {
+        return new ReplicationChange(target, epoch, node, isSwitching, missing, obstacle);
+    }
+
+    public ReplicationChange withObstacle(Optional<Obstacle> reason) {
+        return new ReplicationChange(target, epoch, driver, isSwitching, missing, reason);
+    }
+
+    public ReplicationChange withSwitch(List<MissingData> notStreamed) {
+        return new ReplicationChange(target, epoch, driver, /* isSwitching= */ true, notStreamed, obstacle);
+    }
+
+    /** Returns the last entry of the change, in which the keyspace has its new strategy. */
+    public ClusterMetadata finish(ClusterMetadata entry) {
+        var others = entry.topology().replicationChanges().stream()
+                .filter(change -> !change.isSameAs(this))
+                .toList();
+        var definition = entry.schema().keyspace(keyspace()).orElseThrow();
+        return entry.with(entry.topology().withReplicationChanges(others))
+                .with(entry.schema().withDefinition(definition.inEffect(target)));
+    }
+
+    @Override
+    public String toString() {
+        var step = isSwitching ? "reads switch" : "streaming";
+        return "keyspace " + keyspace() + " changes its replication to "
+                + target.replication().name() + " " + target.replication().options() + ": "
+                + obstacle.map(blocked -> "waiting, because " + blocked.reason()).orElse(step);
+    }
+}
