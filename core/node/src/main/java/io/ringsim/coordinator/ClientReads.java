@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Starts client reads: single-partition reads and pages of range reads. */
 final class ClientReads {
+    /** The start of the name of each {@link ReadCoordinator}. */
+    static final String NAME_PREFIX = "read-";
+
 
     private final Coordinator.Setup setup;
     private final ClientRequests requests;
@@ -70,7 +73,7 @@ final class ClientReads {
         // A restarted read has less time left, so its speculation delay is shortened to fit the remaining timeout.
         boolean isRestarted = !client.onObsolete().elapsed().isZero();
         requests.spawn(
-                "read-",
+                NAME_PREFIX,
                 id,
                 ReadCoordinator.create(new ReadCoordinator.Setup(
                         id,

@@ -114,6 +114,15 @@ final class ClientRequests {
         }
     }
 
+    /** Tells the reads in flight which peers are down, so that they ask other replicas. */
+    void onPeersDown(Coordinator.RingSnapshot ring) {
+        var down = new ReadCoordinator.PeersDown(
+                node -> !node.equals(setup.self()) && !ring.up().contains(node));
+        inFlight.values().stream()
+                .filter(request -> request.path().name().startsWith(ClientReads.NAME_PREFIX))
+                .forEach(read -> read.tell(down));
+    }
+
     int inFlightCount() {
         return inFlight.size();
     }

@@ -619,6 +619,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     /** Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor. */
     private Behavior<Command> onRingChanged(RingChanged change) {
+        boolean hasLostPeers = lastRingChange
+                .filter(last -> change.ring().up().size() < last.ring().up().size())
+                .isPresent();
+        if (hasLostPeers && setup.settings().routing().speculation() == ReadRouting.Speculation.BOUNDED) {
+            requests.onPeersDown(change.ring());
+        }
         lastRingChange = Optional.of(change);
         waits.resumeReady();
         peers.enableBatchlog(change.ring().view().ring().partitioner());

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import java.util.function.Predicate;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -110,6 +111,9 @@ final class ReadCoordinator {
      */
     record Elapsed(int timer, boolean isSpeculation) implements Replicas.Event {}
 
+    /** Signals that the node has marked peers down. */
+    record PeersDown(Predicate<NodeId> isDown) implements Replicas.Event {}
+
     /**
      * A repair counts as late after the timeout divided by this number. The table's read latencies cannot provide the
      * delay, because a repair may have to wait for an fsync.
@@ -195,6 +199,7 @@ final class ReadCoordinator {
     private Behavior<Replicas.Event> waiting(ReadRound round, Progress progress) {
         return timer.receive(() -> speculate(round, progress), () -> endWithTimeout(round.responders()))
                 .onMessage(Answered.class, answered -> onAnswered(answered, round, progress))
+                .onMessage(PeersDown.class, down -> onPeersDown(down, round, progress))
                 .build();
     }
 
@@ -269,12 +274,33 @@ final class ReadCoordinator {
         if (remaining.isEmpty()) {
             return endWithFailure(replica, rejection, round.responders(), progress);
         }
-        for (var contact : remaining.get().plan().contacts()) {
-            if (!progress.plan().contacts().contains(contact)) {
+        return contactOthers(round, progress, remaining.get());
+    }
+
+    /** Drops the replicas that are down and have not responded, as far as others can take their place. */
+    private Behavior<Replicas.Event> onPeersDown(PeersDown down, ReadRound round, Progress progress) {
+        var plan = progress.plan();
+        for (var replica : progress.plan().alive()) {
+            if (down.isDown().test(replica) && !round.responders().contains(replica)) {
+                plan = plan.withoutReplica(replica).orElse(plan);
+            }
+        }
+        boolean needsBusyReplica = plan.contacts().stream()
+                .anyMatch(replica -> requests.isLocalReadPending(replica) && !progress.plan().contacts().contains(replica));
+        if (plan.equals(progress.plan()) || needsBusyReplica) {
+            return Behaviors.same();
+        }
+        Probe.READ_LEFT_DOWN_REPLICA.reachIf(!progress.plan().contacts().containsAll(plan.contacts()));
+        return contactOthers(round, progress, progress.withPlan(plan));
+    }
+
+    private Behavior<Replicas.Event> contactOthers(ReadRound round, Progress before, Progress remaining) {
+        for (var contact : remaining.plan().contacts()) {
+            if (!before.plan().contacts().contains(contact)) {
                 requests.sendRead(contact, round);
             }
         }
-        return resolveIfComplete(round, remaining.get());
+        return resolveIfComplete(round, remaining);
     }
 
     /** Retries a short read. Otherwise merges the responses, and replies unless replicas need a repair first. */
@@ -349,6 +375,7 @@ final class ReadCoordinator {
                         () -> onRepairsLate(repairs, progress),
                         () -> endWithTimeout(repairs.upToDateContacts(progress.plan())))
                 .onMessage(Answered.class, answered -> onRepairResponse(answered, repairs, progress))
+                .onMessage(PeersDown.class, down -> Behaviors.same())
                 .build();
     }
 
@@ -449,6 +476,7 @@ final class ReadCoordinator {
                     requests.acceptResponse(answered);
                     return timingLateReplicas(latencyNanos);
                 })
+                .onMessage(PeersDown.class, down -> Behaviors.same())
                 .build();
     }
 

@@ -15,9 +15,13 @@ import org.apiguardian.api.API;
 /**
  * A request to remove a dead node from the ring and re-replicate its data from the remaining replicas, like
  * {@code nodetool removenode}. Another member coordinates the removal. Immutable.
+ *
+ * @param node the dead member
+ * @param force whether to continue although nodes are down that must send or receive data
+ * @param lost further members whose data is known to be lost
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record RemoveNode(NodeId node) implements Request {
+public record RemoveNode(NodeId node, boolean force, @API(status = API.Status.INTERNAL) List<NodeId> lost) implements RestoreRequest {
     /** The operator note for all operations that restore a replica's data from other replicas. */
     static final String REPAIR_AFTERWARDS =
             "writes that reached only the lost replica are not restored: run repair afterwards";
@@ -29,11 +33,33 @@ public record RemoveNode(NodeId node) implements Request {
 
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)
-    public RemoveNode {}
+    public RemoveNode {
+        lost = List.copyOf(lost);
+    }
+
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public RemoveNode(NodeId node) {
+        this(node, /* force= */ false, List.of());
+    }
 
     /** {@return a request to remove the named dead node} */
     public static RemoveNode of(String node) {
         return new RemoveNode(new NodeId(node));
+    }
+
+    /**
+     * {@return a copy that does not wait for nodes that are down} It streams what the live replicas have, and its outcome
+     * lists the ranges that may lack writes. In a Cassandra profile, it streams nothing.
+     */
+    public RemoveNode withForce() {
+        return new RemoveNode(node, /* force= */ true, lost);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public boolean ownsStreamsOf(Request reported) {
+        return reported instanceof RemoveNode other && other.node.equals(node);
     }
 
     @Override

@@ -23,18 +23,35 @@ import org.apiguardian.api.API;
  * @param node the replacement node
  * @param replaced the dead member; equal to {@code node} if the node replaces itself after losing its data directory
  * @param location the datacenter and rack of the replacement node
+ * @param force whether to continue although replicas are down that may have the only copies of writes
+ * @param lost further members whose data is known to be lost
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record Replace(NodeId node, NodeId replaced, Location location) implements JoinRequest {
+public record Replace(NodeId node, NodeId replaced, Location location, boolean force, @API(status = API.Status.INTERNAL) List<NodeId> lost) implements JoinRequest, RestoreRequest {
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)
     public Replace {
         Objects.requireNonNull(location, "location");
+        lost = List.copyOf(lost);
+    }
+
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Replace(NodeId node, NodeId replaced, Location location) {
+        this(node, replaced, location, /* force= */ false, List.of());
     }
 
     /** {@return a request that the named node, in the given datacenter and rack, replaces a dead member} */
     public static Replace of(String node, String dead, Location location) {
         return new Replace(new NodeId(node), new NodeId(dead), location);
+    }
+
+    /**
+     * {@return a copy that does not wait for replicas that are down} It streams what the live replicas have, and its outcome
+     * lists the ranges that may lack writes.
+     */
+    public Replace withForce() {
+        return new Replace(node, replaced, location, /* force= */ true, lost);
     }
 
     @Override

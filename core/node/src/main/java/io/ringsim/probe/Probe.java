@@ -69,6 +69,7 @@ public enum Probe {
     READ_REPAIR_SENT("replicas differ in a read, and the read repair is not yet acknowledged"),
     BATCH_LOGGED("a batch is in the batchlog, and its mutations are not yet sent"),
     COUNTER_APPLIED("the leader has applied a counter update, and has not yet replicated it"),
+    READ_LEFT_DOWN_REPLICA("a read asks another replica, because one that it waits for is marked down"),
     READ_SPECULATED("a read is sent to a spare replica, because a replica is late"),
     PENDING_REPLICA_REPAIRED("a read writes its result to a replica of a pending ring"),
     READ_REPAIR_LATE("a read starts again without a replica whose read repair is late"),

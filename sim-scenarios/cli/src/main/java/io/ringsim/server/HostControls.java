@@ -1,5 +1,6 @@
 package io.ringsim.server;
 
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
@@ -53,7 +54,7 @@ final class HostControls {
         boolean force = "true".equals(arguments.get("force"));
         boolean hasNode = arguments.containsKey("node");
         if (operationName.equals("remove") && force) {
-            forceRemoval(hasNode);
+            forceRemoval(hasNode, node);
             return;
         }
         if (operationName.equals("drain") && !hasNode) {
@@ -78,9 +79,9 @@ final class HostControls {
         }
     }
 
-    private void forceRemoval(boolean hasNode) throws IOException {
+    private void forceRemoval(boolean hasNode, NodeId dead) throws IOException {
         if (hasNode) {
-            response.sendText(400, "force completes whichever removal this host coordinates; omit the node");
+            runAndStream(host.operate(new RemoveNode(dead).withForce())::follow);
         } else {
             sendOutcome(Outcomes.json(host.forceRemoval().join()));
         }

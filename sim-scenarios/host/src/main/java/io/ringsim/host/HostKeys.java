@@ -564,6 +564,7 @@ public final class HostKeys {
                         config -> config.getDuration("bootstrap-retry"),
                         "use a duration such as 30s"),
                 replacements,
+                read("replace-force", false, config -> config.getBoolean("replace-force"), "use on or off"),
                 initialHosts(seeds));
     }
 

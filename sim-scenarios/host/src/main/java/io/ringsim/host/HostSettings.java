@@ -105,6 +105,7 @@ public record HostSettings(
      * @param retry the delay before a failed bootstrap is retried
      * @param replaced for each replacing node of this host, the dead node that it replaces, which is the node itself if
      *     its directory was lost. Ignored once the node is a member ({@code cassandra.replace_address_first_boot})
+     * @param forcesReplacement whether those replacements continue without the replicas that are down
      * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
      *     it. If empty (the default), all seeds must meet
      */
@@ -116,6 +117,7 @@ public record HostSettings(
             int allocateFor,
             Duration retry,
             SortedMap<NodeId, NodeId> replaced,
+            boolean forcesReplacement,
             OptionalInt initialHosts) {
         /**
          * Copies the map into an unmodifiable one.
@@ -144,6 +146,7 @@ public record HostSettings(
                     CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR,
                     Duration.ofSeconds(30),
                     Collections.emptySortedMap(),
+                    /* forcesReplacement= */ false,
                     OptionalInt.empty());
         }
 
@@ -155,12 +158,12 @@ public record HostSettings(
          * @throws IllegalArgumentException if a value is out of range
          */
         public Joining withTokens(int count, int replicas) {
-            return new Joining(bootstrap, seed, count, replicas, retry, replaced, initialHosts);
+            return new Joining(bootstrap, seed, count, replicas, retry, replaced, forcesReplacement, initialHosts);
         }
 
         /** {@return a copy for a seed host, which takes part in founding a new ring} */
         public Joining asSeed() {
-            return new Joining(bootstrap, /* seed= */ true, tokens, allocateFor, retry, replaced, initialHosts);
+            return new Joining(bootstrap, /* seed= */ true, tokens, allocateFor, retry, replaced, forcesReplacement, initialHosts);
         }
 
         /**
@@ -170,7 +173,7 @@ public record HostSettings(
          * @throws IllegalArgumentException if {@code hosts} is negative
          */
         public Joining withInitialHosts(int hosts) {
-            return new Joining(bootstrap, seed, tokens, allocateFor, retry, replaced, OptionalInt.of(hosts));
+            return new Joining(bootstrap, seed, tokens, allocateFor, retry, replaced, forcesReplacement, OptionalInt.of(hosts));
         }
 
         /**

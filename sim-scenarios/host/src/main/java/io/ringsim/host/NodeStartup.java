@@ -110,8 +110,8 @@ final class NodeStartup {
         var location = nodes().contains(node)
                 ? locationOf(node)
                 : racks.choose(request.deadNode().stream(), ring.orElse(emptyRing));
-        if (request instanceof Replace) {
-            return new Replace(node, request.deadNode().orElseThrow(), location);
+        if (request instanceof Replace replace) {
+            return new Replace(node, replace.replaced(), location, replace.force(), replace.lost());
         }
         return request instanceof Join
                 ? new Join(node, location, request.tokens(), request.allocation())
@@ -138,7 +138,10 @@ final class NodeStartup {
         var joining = settings.joining();
         var replaced = joining.replaced(node);
         if (replaced.isPresent()) {
-            return new Replace(node, replaced.get(), locationOf(node));
+            var others = joining.replaced().values().stream()
+                    .filter(dead -> !dead.equals(replaced.get()))
+                    .toList();
+            return new Replace(node, replaced.get(), locationOf(node), joining.forcesReplacement(), others);
         }
         var operations = settings.tuning().operations();
         boolean choosesTokenByLoad =

@@ -65,6 +65,7 @@ final class JoinReader {
 
     /** Reads a replace step. If {@code node} is omitted, the replacement takes the name of the dead node. */
     Optional<OperatorAction.Replace> readReplace(Keys step) {
+        boolean force = step.bool("force").orElse(false);
         if (!step.require("dead", "use dead: n3")) {
             return Optional.empty();
         }
@@ -88,7 +89,7 @@ final class JoinReader {
             return Optional.empty();
         }
         symbols.setJoinerLocation(node.get(), chosenLocation.get());
-        return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), chosenLocation.get()));
+        return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), chosenLocation.get(), force));
     }
 
     private int defaultTokenCount(Location location) {

@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.balance.Topology;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Alter;
@@ -109,15 +110,19 @@ public final class OperationLog {
                         after.ring().nodes(), node -> node.sizedDisk().usage().data()),
                 Math.max(0, start.dataBytes() - dataBytesOf(operation.node())),
                 emptySources,
-                operation.hasRequestType(Alter.class) ? RepairSpace.shortages(ring, start.before(), after) : List.of(),
+                isUnstreamedAlter(operation) ? RepairSpace.shortages(ring, start.before(), after) : List.of(),
                 risks);
+    }
+
+    private static boolean isUnstreamedAlter(TrackedOperation operation) {
+        return operation.hasRequestType(Alter.class) && operation.hasEffect(Effect.SKIPS_STREAMING);
     }
 
     private Optional<EmptySources> emptySourcesOf(TrackedOperation operation, Topology before, Topology after) {
         if (!operation.isCompleted()) {
             return Optional.empty();
         }
-        return operation.hasRequestType(Alter.class)
+        return isUnstreamedAlter(operation)
                 ? EmptySources.afterAlter(ring, before, after)
                 : EmptySources.ofTransfers(operation.progress().transfers(), ring, before);
     }

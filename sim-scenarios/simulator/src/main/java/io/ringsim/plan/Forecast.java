@@ -1,5 +1,7 @@
 package io.ringsim.plan;
 
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.EmptySources;
 import io.ringsim.history.Risks;
@@ -330,7 +332,9 @@ public record Forecast(
         List<Plan> steps = run.change().kind() == Change.Kind.SEQUENCE ? List.of() : run.steps();
         for (var step : steps) {
             // The advice for a bootstrap is left out, because the runbook already gives it for each new node.
-            if (step.verdict().works() && !step.operation().hasRequestType(Bootstrap.class)) {
+            boolean isStreamedAlter =
+                    step.operation().hasRequestType(Alter.class) && !step.operation().hasEffect(Effect.SKIPS_STREAMING);
+            if (step.verdict().works() && !step.operation().hasRequestType(Bootstrap.class) && !isStreamedAlter) {
                 step.operation().request(Request.class).ifPresent(request -> notes.addAll(request.notes()));
             }
         }

@@ -67,6 +67,7 @@ final class JoinConfig {
                         joining.allocateFor(),
                         configured.joining().retry(),
                         replaced,
+                        configured.joining().forcesReplacement(),
                         joining.initialHosts()),
                 configured.tuning(),
                 configured.channels(),

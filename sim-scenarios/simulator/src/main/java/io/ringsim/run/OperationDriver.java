@@ -172,7 +172,9 @@ final class OperationDriver implements RingObserver {
         }
 
         // Forcing a running removal returns the operation of the step that began it, and only that step may retry it.
-        boolean forcesRunningRemoval = action instanceof OperatorAction.ForceRemoval && operation.hasBegun();
+        boolean forcesRunningRemoval = action instanceof OperatorAction.ForceRemoval
+                && operation.hasBegun()
+                && operation.request(RemoveNode.class).filter(RemoveNode::force).isEmpty();
         boolean isRetried = step.retry().isPresent() && !forcesRunningRemoval;
         if (isRetried) {
             stepsByRetriedOperation.put(operation, step);

@@ -1,5 +1,7 @@
 package io.ringsim.run;
 
+import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.operation.Replace;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Bootstrap;
@@ -206,7 +208,8 @@ final class Operator {
         }
         var node = existingNode.orElseGet(() -> ring.add(
                 replace.node(), replace.location(), ring.node(replace.dead()).tokens()));
-        return node.isRunning() ? node.replace(replace.dead().value()) : refuseAsDown(replace, node.id());
+        var request = new Replace(node.id(), replace.dead(), node.location(), replace.force(), List.of());
+        return node.isRunning() ? node.operate(request) : refuseAsDown(replace, node.id());
     }
 
     private TrackedOperation requestFromPeer(OperatorAction.Requested requested) {
@@ -233,6 +236,9 @@ final class Operator {
                         .isPresent())
                 .findFirst();
         coordinator.ifPresent(RunningNode::forceRemoval);
+        if (coordinator.isEmpty() && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
+            return requestFromPeer(new OperatorAction.Requested(new RemoveNode(force.node()).withForce()));
+        }
         return coordinator
                 .flatMap(RunningNode::operation)
                 .orElseGet(() ->

@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation.Cause;
@@ -124,7 +125,10 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
     private OperatorAction translate() {
         if (request instanceof Replace replace) {
             requireLocationOfAddedNode(replace.location());
-            return new OperatorAction.Replace(replace.node(), replace.replaced(), replace.location());
+            return new OperatorAction.Replace(replace.node(), replace.replaced(), replace.location(), replace.force());
+        }
+        if (request instanceof RemoveNode removal && removal.force()) {
+            return new OperatorAction.ForceRemoval(removal.node());
         }
         if (request instanceof JoinRequest join) {
             requireLocationOfAddedNode(join.location());

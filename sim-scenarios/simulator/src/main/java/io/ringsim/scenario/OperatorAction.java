@@ -206,7 +206,7 @@ public sealed interface OperatorAction extends Step.Action {
         }
     }
 
-    /** Forces the removal of a dead member to complete without waiting for streaming. */
+    /** Forces the running removal of a dead member. With the metadata log, starts a forced removal if none is running. */
     record ForceRemoval(NodeId node) implements OperatorAction {
         @Override
         public OperationKind kind() {
@@ -233,8 +233,13 @@ public sealed interface OperatorAction extends Step.Action {
      * The replacement of a dead member, either by a new node or by the same node restarted with an empty disk.
      *
      * @param location the datacenter and rack of a new node
+     * @param force whether the replacement continues without the replicas that are down
      */
-    record Replace(NodeId node, NodeId dead, Location location) implements OperatorAction {
+    record Replace(NodeId node, NodeId dead, Location location, boolean force) implements OperatorAction {
+        public Replace(NodeId node, NodeId dead, Location location) {
+            this(node, dead, location, /* force= */ false);
+        }
+
         /** Returns whether the dead node is replaced under its own name. */
         public boolean isSameNode() {
             return node.equals(dead);
@@ -247,7 +252,7 @@ public sealed interface OperatorAction extends Step.Action {
 
         @Override
         public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
-            return Optional.of(new io.ringsim.operation.Replace(node, dead, location));
+            return Optional.of(new io.ringsim.operation.Replace(node, dead, location, force, List.of()));
         }
 
         @Override
@@ -258,6 +263,9 @@ public sealed interface OperatorAction extends Step.Action {
                             member.node().equals(dead) && member.location().equals(location));
             if (!keepsLocation) {
                 step.text("dc", location.datacenter()).text("rack", location.rack());
+            }
+            if (force) {
+                step.put("force", "true");
             }
         }
 

@@ -1,5 +1,8 @@
 package io.ringsim.operation.logged;
 
+import java.util.Optional;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.operation.RestoreRequest;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
@@ -28,7 +31,9 @@ record ChangePlanner(OperationSettings settings, Request request) {
     /** Plans the change as if no other were in progress. */
     MovementPlan plan(RingKnowledge knowledge, Predicate<NodeId> isUp) {
         var ring = knowledge.view().ring();
-        var alive = isUp.and(peer -> request.deadNode().filter(peer::equals).isEmpty());
+        var alive = request.deadNode()
+                .map(dead -> isUp.and(peer -> !peer.equals(dead) && !knowledge.hasLostData(peer)))
+                .orElse(isUp);
         var plan = request.movement(RingView.of(ring), knowledge.keyspaces(), settings.sourceChoice(isStrict(), alive));
         if (!settings.quorumSources()) {
             return plan;
@@ -37,9 +42,18 @@ record ChangePlanner(OperationSettings settings, Request request) {
         if (mayFillVacancy && plan instanceof RangeMovement movement) {
             return withVacanciesFilled(movement, knowledge, alive);
         }
+        boolean hasRangeWithoutSource = plan instanceof Refusal refusal && refusal.kind() == Refusal.Kind.NO_SOURCE;
         return request.deadNode()
-                .map(dead -> new QuorumSources(ring, knowledge.keyspaces(), dead, alive).addTo(plan))
+                .map(dead -> new QuorumSources(ring, knowledge.keyspaces(), dead, alive))
+                .map(sources -> hasRangeWithoutSource ? sources.replaceWith(request.node()) : sources.addTo(plan))
                 .orElse(plan);
+    }
+
+    /** Returns the replicas for which the change waits, unless it is forced or restores no dead node. */
+    Optional<AwaitedReplicas> awaitedReplicas(RingKnowledge knowledge, NodeId self) {
+        return request instanceof RestoreRequest restore && !restore.force() && settings.quorumSources()
+                ? Optional.of(new AwaitedReplicas(restore, knowledge, knowledge.alive(self)))
+                : Optional.empty();
     }
 
     private static boolean hasLostMember(RingKnowledge knowledge) {

@@ -1,5 +1,6 @@
 package io.ringsim.operation.logged;
 
+import io.ringsim.ring.movement.MovementPlan;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
@@ -256,7 +257,7 @@ public final class LoggedChange {
      * Waits briefly for the affected replicas to be marked up, and continues even if some are not. This node or a replica may
      * just have started, so the failure detector needs a moment before stream sources are chosen.
      */
-    private Behavior<Command> awaitingLiveness(RingKnowledge knowledge, Next next) {
+    Behavior<Command> awaitingLiveness(RingKnowledge knowledge, Next next) {
         var replicas =
                 planner.liveReplicasBarrier(knowledge.view().ring(), knowledge).nodes();
         request.deadNode().ifPresent(dead -> replicas.remove(dead));
@@ -288,7 +289,9 @@ public final class LoggedChange {
                             Cause.CONCURRENT_CHANGE,
                             "the ring has changed, so the change of " + node + " is aborted: " + impossible.reason()));
         }
-        var plan = planner.plan(knowledge, knowledge.alive(operation.node()));
+        var plan = missingSources(knowledge)
+                .map(MovementPlan.class::cast)
+                .orElseGet(() -> planner.plan(knowledge, knowledge.alive(operation.node())));
         if (plan instanceof Refusal refusal) {
             return failOrUndo(knowledge, Failures.ofRefusal(refusal, operation.node()));
         }
@@ -301,6 +304,11 @@ public final class LoggedChange {
                 remaining,
                 later -> planning(later, streams, reusableTransfers(completed, knowledge, later)),
                 fenced -> streaming(fenced, change, streams, remaining, completed));
+    }
+
+    /** Returns why the change needs replicas that are down. */
+    Optional<Refusal> missingSources(RingKnowledge knowledge) {
+        return planner.awaitedReplicas(knowledge, operation.node()).flatMap(AwaitedReplicas::sources);
     }
 
     /** Waits for the first barrier. The source and the receiver of each transfer must be among the nodes that confirm it. */

@@ -83,13 +83,22 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
 
     private Behavior<Command> startReplace(ReplaceSteps replace, RingKnowledge knowledge) {
         var request = replace.request();
+        // A node that has lost its disk logs that even if it must wait, so that no other change waits for its data.
+        boolean mayWait = !replace.isSameName() && replace.refusal(knowledge).isEmpty();
+        var change = newChange(request);
+        if (mayWait && change.missingSources(knowledge).isPresent()) {
+            return change.awaitingLiveness(knowledge, later -> Optional.of(later)
+                    .filter(latest -> replace.refusal(latest).isEmpty())
+                    .flatMap(change::missingSources)
+                    .map(steps::refuse)
+                    .orElseGet(() -> startReplace(replace, later)));
+        }
         return replace.takeTokens(knowledge, tokens -> {
             var announcement = replace.isSameName()
                     ? new Announce(Status.HIBERNATE, tokens, List.of())
                     : Announce.replacing(replace.deadNode(), tokens);
             Next revalidate = later -> startReplace(replace, later);
-            return newChange(request)
-                    .run(knowledge, request.location(), announcement, streams(replace, knowledge), revalidate);
+            return change.run(knowledge, request.location(), announcement, streams(replace, knowledge), revalidate);
         });
     }
 

@@ -1,5 +1,7 @@
 package io.ringsim.operation.logged;
 
+import java.util.function.Function;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
@@ -26,19 +28,64 @@ import java.util.stream.Stream;
 
 /**
  * The steps of a removal that are specific to the metadata log. The removal is a {@link LoggedChange} whose data the new
- * replicas fetch, while this node waits for their confirmations. The removal fails if a replica could not fetch data for
- * which the plan had a source.
+ * replicas fetch, while this node waits for their confirmations.
+ *
+ * <p>The removal fails if {@linkplain AwaitedReplicas replicas that it needs} stay down, or if a replica could not fetch data
+ * for which the plan had a source. Once it is forced, it streams what it can, and reports the rest.
  */
-record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, NodeId self, RemoveNode request)
-        implements RemoveNodeSteps.Protocol {
-    /** How long a replica that must confirm may be down. A replica that restarts in time fetches its ranges again. */
+final class LoggedRemoval implements RemoveNodeSteps.Protocol {
+    /** How long a replica that is needed may be down. A replica that restarts in time fetches its ranges again. */
     private static final Duration REPLICA_TIMEOUT = Duration.ofMinutes(2);
 
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private final RemoveNodeSteps removal;
+    private final LoggedChange change;
+    private final Steps steps;
+    private final NodeId self;
+    private final RemoveNode request;
+    private boolean isForced;
+
+    /** Whether a replica that must confirm is down, so that its timeout runs. */
+    private boolean isReplicaDown;
+
+    LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, NodeId self, RemoveNode request) {
+        this.removal = removal;
+        this.change = change;
+        this.steps = steps;
+        this.self = self;
+        this.request = request;
+    }
+
+    /** The start of a removal cannot be undone, so it is logged only once the sources are up. */
     @Override
     public Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress progress) {
-        return knowledge.view().knows(request.node())
-                ? removal.ifStillDead(knowledge, generation, verified -> recordStart(verified, generation, progress))
-                : removal.completeAsRemovedByPeer();
+        return awaitingReplicas(
+                knowledge,
+                AwaitedReplicas::sources,
+                Duration.ZERO,
+                ready -> removal.ifStillDead(ready, generation, dead -> recordStart(dead, generation, progress)));
+    }
+
+    /** Waits until no replica is missing, or until the removal is forced. Fails after the timeout. */
+    private Behavior<Command> awaitingReplicas(
+            RingKnowledge knowledge, Function<AwaitedReplicas, Optional<Refusal>> check, Duration waited, Next next) {
+        if (!knowledge.view().knows(request.node())) {
+            return removal.completeAsRemovedByPeer();
+        }
+        var missing = change.planner().awaitedReplicas(knowledge, self).flatMap(check);
+        if (isForced || missing.isEmpty()) {
+            return next.apply(knowledge);
+        }
+        if (waited.isZero()) {
+            steps.report("Waiting, because " + missing.get().reason());
+        }
+        return waited.compareTo(REPLICA_TIMEOUT) >= 0
+                ? steps.fail(missing.get())
+                : steps.sleep(
+                        CHECK_INTERVAL,
+                        knowledge,
+                        later -> awaitingReplicas(later, check, waited.plus(CHECK_INTERVAL), next));
     }
 
     private Behavior<Command> recordStart(RingKnowledge knowledge, int generation, RemovalProgress progress) {
@@ -63,10 +110,17 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
      */
     private Behavior<Command> planning(
             RingKnowledge knowledge, RemovalProgress earlierProgress, List<Transfer> confirmedTransfers) {
+        isReplicaDown = false;
+        return awaitingReplicas(
+                knowledge,
+                awaited -> awaited.sources().or(awaited::receivers),
+                Duration.ZERO,
+                ready -> plan(ready, earlierProgress, confirmedTransfers));
+    }
+
+    private Behavior<Command> plan(
+            RingKnowledge knowledge, RemovalProgress earlierProgress, List<Transfer> confirmedTransfers) {
         var dead = request.node();
-        if (!knowledge.view().knows(dead)) {
-            return removal.completeAsRemovedByPeer();
-        }
         if (!change.isStarted(knowledge)) {
             return steps.fail(dead + " is being replaced by a node of the same name");
         }
@@ -100,10 +154,15 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
     /** Plans again if a replica has left the ring before it confirmed, and runs the timeout while one is down. */
     @Override
     public Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress progress) {
-        if (progress.unconfirmedAndDown(knowledge.alive(self)).isEmpty()) {
-            steps.cancelWakeUp();
-        } else {
+        var down = progress.unconfirmedAndDown(knowledge.alive(self));
+        isReplicaDown = !down.isEmpty() && !isForced;
+        if (isReplicaDown) {
             steps.ensureWakeUp(REPLICA_TIMEOUT);
+        } else {
+            steps.cancelWakeUp();
+        }
+        if (isForced && !down.isEmpty()) {
+            return removal.finishOrAwaitConfirmations(knowledge, generation, progress.without(down));
         }
         return progress.unconfirmed().keySet().stream().allMatch(knowledge.view()::knows)
                 ? removal.awaitingConfirmations(knowledge, generation, progress)
@@ -112,16 +171,17 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
 
     @Override
     public Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        isReplicaDown = false;
         var movement = progress.change().movement();
         var unexpectedlyMissing = new ArrayList<>(progress.missing());
         unexpectedlyMissing.removeAll(movement.missing());
-        if (!unexpectedlyMissing.isEmpty()) {
+        if (!unexpectedlyMissing.isEmpty() && !isForced) {
             var missing = unexpectedlyMissing.get(0);
             var failure = progress.failure().orElse(Failure.of(Cause.NO_SOURCE, "", missing.replica()));
             return steps.fail(failure.withReason(missing + ". " + request.node()
-                    + " stays REMOVING; run the removal again. If it keeps failing, force it while it runs"));
+                    + " stays REMOVING; run the removal again. If it keeps failing, force it"));
         }
-        removal.setForcedState(generation, progress);
+        steps.reportMissing(unexpectedlyMissing);
         var planned = progress.change().plannedFrom();
         Next replan =
                 later -> planning(later, progress, change.reusableTransfers(movement.transfers(), planned, later));
@@ -131,10 +191,7 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
 
     @Override
     public Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress progress) {
-        steps.reportMissing(progress.missingIfCompletedNow(knowledge));
-        return change.removeAtOnce(
-                knowledge,
-                later -> force(later, generation, progress),
-                later -> removal.announceRemoved(later, generation, progress));
+        isForced = true;
+        return isReplicaDown ? onRingChanged(knowledge, generation, progress) : Behaviors.same();
     }
 }

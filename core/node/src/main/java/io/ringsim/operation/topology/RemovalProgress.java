@@ -57,6 +57,14 @@ public record RemovalProgress(
         return new RemovalProgress(change, rest, allMissing, failure.or(confirmed::failure));
     }
 
+    /** Returns the progress if some replicas will not confirm, so that they lack all that they were to fetch. */
+    public RemovalProgress without(List<NodeId> replicas) {
+        var rest = new TreeMap<>(unconfirmed);
+        var allMissing = new ArrayList<>(missing);
+        replicas.forEach(replica -> allMissing.addAll(rest.remove(replica)));
+        return new RemovalProgress(change, rest, allMissing, failure);
+    }
+
     /** Returns the data that is missing if the removal completes without further confirmations. */
     public List<MissingData> missingIfCompletedNow(RingKnowledge knowledge) {
         var allMissing = new ArrayList<>(missing);

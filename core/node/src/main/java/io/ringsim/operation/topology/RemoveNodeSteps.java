@@ -45,8 +45,8 @@ import java.util.Optional;
  * <p>The {@link Protocol} can insert steps before each of the two announcements, such as entries of the metadata log.
  *
  * <p>If a gaining node dies, a gossiped removal waits until it is forced, and a logged one fails. If the coordinator stops, the dead node stays
- * REMOVING and any member can remove it again. Data for which the plan has no source does not block the removal, and is listed
- * in the outcome. Any other missing data fails a logged removal; as in Cassandra, it does not fail a gossiped one.
+ * REMOVING and any member can remove it again. As in Cassandra, missing data does not fail a gossiped removal, and is listed
+ * in the outcome.
  *
  * <p>If two nodes announce the same removal at the same time, one announcement prevails on all nodes. The other
  * coordinator then waits for that removal and completes with it.
@@ -66,7 +66,7 @@ public final class RemoveNodeSteps {
         /** Completes the removal after all confirmations. */
         Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress progress);
 
-        /** Completes the removal without further confirmations. */
+        /** Handles {@link Force}, which can arrive during any step. */
         Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress progress);
     }
 
@@ -117,13 +117,12 @@ public final class RemoveNodeSteps {
         steps.report("Sleeping for " + Amounts.duration(delay) + " to ensure " + dead + " does not change");
         steps.wakeAfter(delay);
         var progress = RemovalProgress.of(new PlannedChange(request, movement, knowledge));
-        setForcedState(knowledge.view().generation(dead), progress);
-        return verifyingDead(knowledge, knowledge.view().generation(dead), progress);
-    }
-
-    /** Sets the generation and progress with which the removal completes if it is forced during a later step. */
-    public void setForcedState(int generation, RemovalProgress progress) {
-        steps.onForce(knowledge -> protocol.force(knowledge, generation, progress));
+        int generation = knowledge.view().generation(dead);
+        steps.onForce(latest -> protocol.force(latest, generation, progress));
+        if (request.force()) {
+            steps.self().tell(Force.INSTANCE);
+        }
+        return verifyingDead(knowledge, generation, progress);
     }
 
     /** Waits for the ring delay to see whether the dead node comes back. */
@@ -156,7 +155,7 @@ public final class RemoveNodeSteps {
         return finishOrAwaitConfirmations(knowledge, nextGeneration, progress);
     }
 
-    private Behavior<Command> finishOrAwaitConfirmations(
+    public Behavior<Command> finishOrAwaitConfirmations(
             RingKnowledge knowledge, int generation, RemovalProgress progress) {
         if (progress.unconfirmed().isEmpty()) {
             return protocol.finish(knowledge, generation, progress);

@@ -118,7 +118,7 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
      * Returns the reason to reject the replacement, if any. Only an invalid request is rejected here, not a source that
      * is down.
      */
-    private Optional<Refusal> refusal(RingKnowledge knowledge) {
+    public Optional<Refusal> refusal(RingKnowledge knowledge) {
         if (isSameName()) {
             if (!knowledge.view().ring().isMember(deadNode())) {
                 return Optional.of(new Refusal(Refusal.Kind.NOT_A_MEMBER, notAMemberMessage()));
@@ -136,12 +136,17 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
             return Optional.of(new Refusal(
                     Refusal.Kind.CONCURRENT_CHANGE, rival.get().getKey() + " is already replacing " + deadNode()));
         }
-        boolean strict = operation.settings().consistentRangeMovement();
+        // Logged changes are safe beside each other, and a pending one may be waiting for this replacement.
+        boolean isLogged = operation.settings().topologyProtocol() == TopologyProtocol.LOG;
+        boolean strict = operation.settings().consistentRangeMovement() && !isLogged;
         var plan = movement(
                 knowledge,
                 strict,
                 node -> !node.equals(deadNode()) || knowledge.up().contains(deadNode()));
-        return plan instanceof Refusal refusal ? Optional.of(refusal) : Optional.empty();
+        boolean reportsLostRanges = isLogged && operation.settings().quorumSources();
+        return plan instanceof Refusal refusal && !(reportsLostRanges && refusal.kind() == Refusal.Kind.NO_SOURCE)
+                ? Optional.of(refusal)
+                : Optional.empty();
     }
 
     /**

@@ -28,7 +28,7 @@ import org.apiguardian.api.API;
 public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dead, Predicate<NodeId> alive) {
     /**
      * Returns the plan with the additional transfers. Ranges with too few live replicas are streamed from all of them,
-     * and are reported as missing data: waiting would block the recovery of a ring that has lost two replicas.
+     * and are reported as missing data. The operation decides whether it waits for more replicas instead.
      */
     public MovementPlan addTo(MovementPlan plan) {
         if (!(plan instanceof RangeMovement movement)) {
@@ -52,6 +52,21 @@ public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dea
         var missing = new ArrayList<>(movement.missing());
         missing.addAll(MissingData.of(undersourced, "too few replicas were up to stream every acknowledged write"));
         return new RangeMovement(movement.node(), transfers, missing, movement.warnings());
+    }
+
+    /** Returns the plan of a replacement for which some ranges have no live replica. */
+    public MovementPlan replaceWith(NodeId replacement) {
+        var transfers = new ArrayList<Transfer>();
+        var lost = new ArrayList<Transfer>();
+        for (var keyspace : keyspaces) {
+            for (var range : keyspace.replication().rangesOf(ring, dead)) {
+                var sources = nearestSources(replacement, keyspace.replication().replicas(ring, range.right()));
+                var source = sources.isEmpty() ? dead : sources.get(0);
+                (sources.isEmpty() ? lost : transfers).add(new Transfer(keyspace.name(), range, source, replacement));
+            }
+        }
+        return addTo(new RangeMovement(
+                replacement, transfers, MissingData.of(lost, "no other replica was alive"), List.of()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ringsim.host.follow;
 
+import io.ringsim.ring.TokenRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.follow.FollowStep.Abort;
 import io.ringsim.host.follow.FollowStep.Exit;
@@ -116,7 +117,7 @@ public record Reconciler(
         } else if (state.ring().isMember(self())) {
             return reclaimName();
         } else if (view.replacing().containsKey(self())) {
-            return new Operate(new Replace(self(), view.replacing().get(self()), location));
+            return replacement(view.replacing().get(self()));
         }
         var candidates = abandonedNodes(/* isAnotherWaiting= */ true).stream()
                 .filter(dead -> view.location(dead).datacenter().equals(location.datacenter())
@@ -150,7 +151,7 @@ public record Reconciler(
             return new Wait(
                     state.down() + " are down, and may have the only copy of writes to the former node of this name");
         } else if (canReplace(self())) {
-            return new Operate(new Replace(self(), self(), location));
+            return replacement(self());
         }
         return isAnotherChanging() ? new Wait(otherChangingNodes() + " change the ring first") : beginRemoval(self());
     }
@@ -184,8 +185,18 @@ public record Reconciler(
                 .filter(node -> !down.containsKey(node))
                 .toList();
         return changing.isEmpty()
-                ? new Operate(new Replace(self(), dead, location))
+                ? replacement(dead)
                 : new Wait(changing + " change the ring first");
+    }
+
+    private Operate replacement(NodeId dead) {
+        return new Operate(new Replace(self(), dead, location, /* force= */ false, lostBesides(dead)));
+    }
+
+    private List<NodeId> lostBesides(NodeId dead) {
+        return state.down().stream()
+                .filter(node -> !node.equals(dead) && isLost(node))
+                .toList();
     }
 
     // The shutdown of this member
@@ -403,10 +414,11 @@ public record Reconciler(
         }
         boolean isAnotherWaiting =
                 liveNodes().stream().anyMatch(node -> ending(node).isPresent());
+        // A removal that has begun may be waiting for another dead node, which is therefore removed first.
         return abandonedNodes(isAnotherWaiting).stream()
-                .filter(dead -> hasStatus(dead, Status.REMOVING) || canSpare(dead))
-                .min(Comparator.comparing(dead -> !hasStatus(dead, Status.REMOVING)))
-                .map(dead -> new Operate(new RemoveNode(dead)));
+                .filter(dead -> hasStatus(dead, Status.REMOVING) || canSpareAfterRemovals(dead))
+                .min(Comparator.comparing(dead -> hasStatus(dead, Status.REMOVING)))
+                .map(dead -> new Operate(new RemoveNode(dead, /* force= */ false, lostBesides(dead))));
     }
 
     /** Returns a warning if nodes have been down for {@code remove-after}, and the ring cannot remove them. */
@@ -575,9 +587,20 @@ public record Reconciler(
 
     /** Returns whether the other nodes suffice for the replication factor of every keyspace. */
     private boolean canSpare(NodeId node) {
+        return canSpare(node, state.ring());
+    }
+
+    private boolean canSpareAfterRemovals(NodeId node) {
+        var removed = state.ring().nodes().stream()
+                .filter(other -> hasStatus(other, Status.REMOVING))
+                .toList();
+        return canSpare(node, state.ring().without(removed));
+    }
+
+    private boolean canSpare(NodeId node, TokenRing ring) {
         var sources = SourceChoice.relaxed(Proximity.BY_LOCATION);
         var plan = new Decommission(node, /* force= */ false)
-                .movement(RingView.of(state.ring()), state.keyspaces(), sources);
+                .movement(RingView.of(ring), state.keyspaces(), sources);
         return !(plan instanceof Refusal);
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.generate;
 
+import io.ringsim.operation.TopologyProtocol;
 import static io.ringsim.operation.OperationKind.ALTER;
 import static io.ringsim.operation.OperationKind.ASSASSINATE;
 import static io.ringsim.operation.OperationKind.BOOTSTRAP;
@@ -259,8 +260,8 @@ public final class OperationGenerator {
     }
 
     /**
-     * Adds a change of the replication factor of a random keyspace, unless the new factor would be 1 or the keyspace is
-     * not replicated to the chosen datacenter.
+     * Adds a change of the replication factor of a random keyspace, unless the keyspace is not replicated to the chosen
+     * datacenter, or the factor would become 1 without streaming.
      */
     private void maybeAddAlter(Duration at, NodeId node) {
         if (scenario.keyspaces().isEmpty()) {
@@ -273,12 +274,12 @@ public final class OperationGenerator {
         // A higher factor is the riskier change, because former replicas regain their ranges.
         int higherFactor = PlannedRing.strategyOf(keyspace.replication()).replicationFactor(datacenter) + 1;
         var factor = Long.toString(
-                Math.min(random.pick(List.of(2, 3, higherFactor, higherFactor)), ring.countMembersIn(datacenter)));
+                Math.min(random.pick(streamsToNewReplicas() ? List.of(1, 2, 3, higherFactor, higherFactor) : List.of(2, 3, higherFactor, higherFactor)), ring.countMembersIn(datacenter)));
         String option = hasFactorPerDatacenter ? datacenter : REPLICATION_FACTOR_OPTION;
         // A host that replaces itself erases its disk, and could have all replicas after the change.
         boolean mayEraseAllReplicas =
                 Integer.parseInt(factor) <= scenario.ring().hosting().nodesPerHost() && steps.hasSelfReplacement();
-        if (factor.equals("1") || mayEraseAllReplicas || !options.containsKey(option)) {
+        if ((factor.equals("1") && !streamsToNewReplicas()) || mayEraseAllReplicas || !options.containsKey(option)) {
             return;
         }
 
@@ -389,10 +390,23 @@ public final class OperationGenerator {
 
     /** Adds a removal or an assassination of a dead node. Some removals are forced after the ring delay. */
     private void addEviction(OperationKind kind, Duration at, NodeId dead) {
+        if (kind == REMOVE && mayLackSources(dead)) {
+            addForProcess(at, dead, OperatorAction.ForceRemoval::new);
+            return;
+        }
         addForProcess(at, dead, id -> steps.request(kind, id));
         if (kind == REMOVE && !usesWholeHosts() && random.withProbability(SHORTCUT_PROBABILITY)) {
             addForProcess(at.plus(scenario.model().ringDelay()), dead, OperatorAction.ForceRemoval::new);
         }
+    }
+
+    /** Returns whether another replica of a dead node's ranges may be dead too, for which an unforced operation would wait. */
+    private boolean mayLackSources(NodeId dead) {
+        return streamsToNewReplicas() && (ring.countDeadNodes() > 1 || ring.processOf(dead).size() > 1);
+    }
+
+    private boolean streamsToNewReplicas() {
+        return scenario.model().tuning().operations().topologyProtocol() == TopologyProtocol.LOG;
     }
 
     /**
@@ -427,7 +441,7 @@ public final class OperationGenerator {
         addForProcess(
                 replaceTime,
                 firstNode,
-                id -> new OperatorAction.Replace(id, deadProcess.get(newProcess.indexOf(id)), successor.location()));
+                id -> new OperatorAction.Replace(id, deadProcess.get(newProcess.indexOf(id)), successor.location(), mayLackSources(dead.node())));
         if (isCertainToSucceed) {
             ring.addMember(successor);
         } else {

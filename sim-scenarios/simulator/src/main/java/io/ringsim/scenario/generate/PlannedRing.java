@@ -69,6 +69,10 @@ final class PlannedRing {
         return deadNodes.contains(node);
     }
 
+    int countDeadNodes() {
+        return deadNodes.size();
+    }
+
     boolean hasDeadNodes() {
         return !deadNodes.isEmpty();
     }

@@ -1,0 +1,89 @@
+package io.ringsim.operation.logged;
+
+import io.ringsim.ring.ReplicaChange;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.metadata.RingTopology;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.RestoreRequest;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.movement.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Finds the replicas that are down, and without which a replacement or removal would leave a new replica incomplete. Only a
+ * replica that can return with its data is worth waiting for. Immutable.
+ *
+ * @param alive tests whether a node is up
+ */
+record AwaitedReplicas(RestoreRequest request, RingKnowledge knowledge, Predicate<NodeId> alive) {
+    /** Returns why the operation has to wait for replicas that may have the only copies of a write. */
+    Optional<Refusal> sources() {
+        var ring = knowledge.view().ring();
+        var after = request.ringAfter(ring);
+        var datacenter = ring.location(dead()).datacenter();
+        var awaited = new TreeSet<NodeId>();
+        for (var keyspace : knowledge.keyspaces()) {
+            var strategy = keyspace.replication();
+            for (var range : strategy.rangesOf(ring, dead())) {
+                var replicas = strategy.replicas(ring, range.right());
+                if (request instanceof Replace || !replicas.containsAll(strategy.replicas(after, range.right()))) {
+                    var local = replicas.stream()
+                            .filter(node -> ring.location(node).datacenter().equals(datacenter))
+                            .toList();
+                    awaited.addAll(absentQuorum(replicas, ConsistencyLevel.QUORUM, strategy));
+                    awaited.addAll(absentQuorum(local, ConsistencyLevel.LOCAL_QUORUM, strategy));
+                }
+            }
+        }
+        return refusal(awaited, Refusal.Kind.NO_SOURCE, "may have the only copies of writes to the ranges of ");
+    }
+
+    /** Returns why a removal has to wait for nodes that would otherwise serve its ranges without their data. */
+    Optional<Refusal> receivers() {
+        var ring = knowledge.view().ring();
+        var after = request.ringAfter(ring);
+        var awaited = new TreeSet<NodeId>();
+        for (var keyspace : knowledge.keyspaces()) {
+            ReplicaChange.between(ring, after, keyspace.replication()).stream()
+                    .filter(change -> change.before().size() > 1)
+                    .forEach(change -> awaited.addAll(change.gaining()));
+        }
+        awaited.removeIf(alive);
+        return refusal(awaited, Refusal.Kind.NODE_DOWN, "must fetch ranges of ");
+    }
+
+    /** Returns the replicas whose writes are out of reach, if they can have acknowledged a write by themselves. */
+    private List<NodeId> absentQuorum(List<NodeId> replicas, ConsistencyLevel level, ReplicationStrategy strategy) {
+        var ring = knowledge.view().ring();
+        var absent = replicas.stream()
+                .filter(node -> isLost(node) || !alive.test(node))
+                .filter(node -> knowledge.endingOf(node).filter(RingTopology.Ending::hasHandedOver).isEmpty())
+                .toList();
+        int quorum = level.required(strategy, ring, ring.location(dead()).datacenter());
+        return absent.size() >= quorum ? absent : List.of();
+    }
+
+    private Optional<Refusal> refusal(SortedSet<NodeId> awaited, Refusal.Kind kind, String need) {
+        awaited.removeIf(this::isLost);
+        if (awaited.isEmpty()) {
+            return Optional.empty();
+        }
+        var reason = awaited + " are down, and " + need + dead() + ". Start them. If they are lost too, force the "
+                + (request instanceof Replace ? "replacement" : "removal") + ", and repair the ranges that it reports";
+        return Optional.of(new Refusal(kind, reason, List.copyOf(awaited)));
+    }
+
+    private boolean isLost(NodeId node) {
+        return node.equals(dead()) || request.lost().contains(node) || knowledge.hasLostData(node);
+    }
+
+    private NodeId dead() {
+        return request.deadNode().orElseThrow();
+    }
+}
