@@ -10,7 +10,6 @@ final class ClientReads {
     /** The start of the name of each {@link ReadCoordinator}. */
     static final String NAME_PREFIX = "read-";
 
-
     private final Coordinator.Setup setup;
     private final ClientRequests requests;
     private final Replicas replicas;

@@ -1,14 +1,13 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.Unavailable;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicatedRing;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

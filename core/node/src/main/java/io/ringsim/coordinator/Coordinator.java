@@ -1,7 +1,5 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.metadata.ReplicationChange;
-import io.ringsim.ring.ReplicatedRing;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -24,6 +22,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.MemoryBudget;
@@ -31,9 +30,9 @@ import io.ringsim.network.Network;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRing;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Handoff;
@@ -216,7 +215,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     .map(ring -> new ReplicatedRing(ring, keyspace.replication()));
             var alter = replicationChangeOf(keyspace.name())
                     .filter(ReplicationChange::isSwitching)
-                    .map(change -> new ReplicatedRing(view.ring(), change.target().replication()));
+                    .map(change ->
+                            new ReplicatedRing(view.ring(), change.target().replication()));
             return Stream.concat(moves, alter.stream()).toList();
         }
 

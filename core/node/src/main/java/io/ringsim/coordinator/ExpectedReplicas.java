@@ -1,6 +1,5 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
@@ -8,8 +7,8 @@ import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.LocalStrategy;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -77,7 +76,8 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
         var rings = new ArrayList<>(List.of(new ReplicatedRing(ring.view().ring(), replication())));
         ring.replicationChangeOf(table.keyspace())
                 .filter(change -> access == Access.WRITE || change.isSwitching())
-                .ifPresent(change -> rings.add(new ReplicatedRing(ring.view().ring(), change.target().replication())));
+                .ifPresent(change -> rings.add(
+                        new ReplicatedRing(ring.view().ring(), change.target().replication())));
         for (var change : ring.view().futureRings().entrySet()) {
             var placement = ring.placementOf(change.getKey());
             boolean concernsRequest = placement.isPresent()
@@ -101,10 +101,12 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
         Assertion.REQUEST_CHECKS_EPOCH.require(
                 ring.epoch() >= knownEpoch, "a request for %s of %s missed epoch %s", key, table, knownEpoch);
         for (var members : rings(access)) {
-        var datacenters = ConsistencyLevel.datacenters(members.replication()).keySet();
-        if (level.consistency() != ConsistencyLevel.EACH_QUORUM || datacenters.isEmpty()) {
-            datacenters = new TreeSet<>(List.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS));
-        }
+            var datacenters =
+                    ConsistencyLevel.datacenters(members.replication()).keySet();
+            if (level.consistency() != ConsistencyLevel.EACH_QUORUM || datacenters.isEmpty()) {
+                datacenters =
+                        new TreeSet<>(List.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS));
+            }
             for (var datacenter : datacenters) {
                 requireInGroup(rule, level.consistency(), members, datacenter, responders);
             }

@@ -1,14 +1,13 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.Unavailable;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +69,11 @@ record PaxosPlan(
         var natural = replicasIn.apply(new ReplicatedRing(view.ring(), keyspace.replication()));
         var quorum = majorityOf(natural)
                 .withFutureRings(
-                        natural, keyspace.replication(), view.futureRings(keyspace), replicasIn, (ring, replicas) -> majorityOf(replicas));
+                        natural,
+                        keyspace.replication(),
+                        view.futureRings(keyspace),
+                        replicasIn,
+                        (ring, replicas) -> majorityOf(replicas));
         var participants = Stream.concat(natural.stream(), quorum.futureReplicas(natural).stream());
         return new PaxosPlan(level, participants.filter(isAlive).toList(), quorum, quorum);
     }

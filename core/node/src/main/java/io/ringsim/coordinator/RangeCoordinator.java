@@ -1,6 +1,5 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.ring.ReplicatedRing;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -14,10 +13,9 @@ import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.ring.TokenRing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +100,7 @@ final class RangeCoordinator {
     }
 
     /** Merges adjacent pieces of a range that have the same replicas in each ring. */
-    private static List<TokenRange> mergeEqualReplicas(
-            List<TokenRange> pieces, List<ReplicatedRing> rings) {
+    private static List<TokenRange> mergeEqualReplicas(List<TokenRange> pieces, List<ReplicatedRing> rings) {
         var merged = new ArrayList<TokenRange>();
         List<TreeSet<NodeId>> previousReplicas = List.of();
         for (var piece : pieces) {

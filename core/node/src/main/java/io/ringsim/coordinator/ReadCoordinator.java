@@ -1,6 +1,5 @@
 package io.ringsim.coordinator;
 
-import java.util.function.Predicate;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Coordinates one read from a single set of replicas. Queries as many replicas as the consistency level requires and
@@ -286,7 +286,8 @@ final class ReadCoordinator {
             }
         }
         boolean needsBusyReplica = plan.contacts().stream()
-                .anyMatch(replica -> requests.isLocalReadPending(replica) && !progress.plan().contacts().contains(replica));
+                .anyMatch(replica -> requests.isLocalReadPending(replica)
+                        && !progress.plan().contacts().contains(replica));
         if (plan.equals(progress.plan()) || needsBusyReplica) {
             return Behaviors.same();
         }

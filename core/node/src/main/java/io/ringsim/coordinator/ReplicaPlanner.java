@@ -1,6 +1,5 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.WriteOutcome;
@@ -14,6 +13,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
@@ -163,8 +163,8 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
 
     ReadPlan planRead(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
         var keyspace = keyspace(table.keyspace(), ring);
-        var plan =
-                ReadPlan.of(ring.view(), ring.switchingRings(keyspace), keyspace, token, level, self, snitch, isAliveIn(ring));
+        var plan = ReadPlan.of(
+                ring.view(), ring.switchingRings(keyspace), keyspace, token, level, self, snitch, isAliveIn(ring));
         boolean readsOneReplica = level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE;
         if (ring.pendingRings(keyspace).isEmpty() || readsOneReplica) {
             return plan;

@@ -30,8 +30,12 @@ public record ReplicationChange(
     /** The first {@linkplain RingFormat format} whose members know these changes. */
     public static final int FORMAT = 2;
 
-    /** The reason why a change cannot continue, and the nodes that cause it. */
-    public record Obstacle(String reason, List<NodeId> nodes) {}
+    /**
+     * The reason why a change cannot continue, and the nodes that cause it.
+     *
+     * @param cause the name of the cause with which an operation fails on it
+     */
+    public record Obstacle(String cause, String reason, List<NodeId> nodes) {}
 
     public ReplicationChange {
         missing = List.copyOf(missing);
@@ -110,6 +114,7 @@ public record ReplicationChange(
         var step = isSwitching ? "reads switch" : "streaming";
         return "keyspace " + keyspace() + " changes its replication to "
                 + target.replication().name() + " " + target.replication().options() + ": "
-                + obstacle.map(blocked -> "waiting, because " + blocked.reason()).orElse(step);
+                + obstacle.map(blocked -> "waiting, because " + blocked.reason())
+                        .orElse(step);
     }
 }

@@ -133,7 +133,12 @@ public record RingTopology(
                 .map(NodePlacement::state)
                 .sorted(Comparator.comparing(state -> state.status().isBootstrapping()))
                 .toList();
-        return emptyView.withAll(founders).withReplaced(changed, membersFirst).withAltering(replicationChanges.stream().map(ReplicationChange::target).toList());
+        return emptyView
+                .withAll(founders)
+                .withReplaced(changed, membersFirst)
+                .withAltering(replicationChanges.stream()
+                        .map(ReplicationChange::target)
+                        .toList());
     }
 
     /** Returns the state of each node that has a place or is joining, without building the ring. */
@@ -146,7 +151,8 @@ public record RingTopology(
 
     /** Returns whether a change has started, and has neither finished nor been aborted. */
     public boolean hasPendingChange() {
-        return !replicationChanges.isEmpty() || placements.stream().anyMatch(placement -> placement.status() != Status.NORMAL);
+        return !replicationChanges.isEmpty()
+                || placements.stream().anyMatch(placement -> placement.status() != Status.NORMAL);
     }
 
     public Optional<ReplicationChange> replicationChangeOf(String keyspace) {
@@ -197,14 +203,16 @@ public record RingTopology(
             newEndings.removeIf(earlier -> earlier.node().equals(ending.node()));
             newEndings.add(ending);
         }
-        return new RingTopology(epoch, version, founders, placements, departures, newEndings, lostJoiners, replicationChanges);
+        return new RingTopology(
+                epoch, version, founders, placements, departures, newEndings, lostJoiners, replicationChanges);
     }
 
     /** Returns a copy in which the node is not ending. */
     public RingTopology withoutEnding(NodeId node) {
         var otherEndings =
                 endings.stream().filter(ending -> !ending.node().equals(node)).toList();
-        return new RingTopology(epoch, version, founders, placements, departures, otherEndings, lostJoiners, replicationChanges);
+        return new RingTopology(
+                epoch, version, founders, placements, departures, otherEndings, lostJoiners, replicationChanges);
     }
 
     /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
@@ -221,7 +229,8 @@ public record RingTopology(
                 endings,
                 lostJoiners.stream()
                         .filter(lost -> !lost.node().equals(placement.node()))
-                        .toList(), replicationChanges);
+                        .toList(),
+                replicationChanges);
     }
 
     /** Returns whether a member replaces its lost disk in another rack. Changes that were planned with the old rack are then stale. */
@@ -282,7 +291,8 @@ public record RingTopology(
                         placements,
                         newDepartures,
                         withoutEnding(node).endings,
-                        lostJoiners, replicationChanges)
+                        lostJoiners,
+                        replicationChanges)
                 .withoutPlacements(placement -> placement.node().equals(node)
                         || placement.state().replaces().contains(node));
     }
@@ -295,15 +305,18 @@ public record RingTopology(
                 placements.stream().filter(isDropped.negate()).toList(),
                 departures,
                 endings,
-                lostJoiners, replicationChanges);
+                lostJoiners,
+                replicationChanges);
     }
 
     RingTopology withNextVersion() {
-        return new RingTopology(epoch, version + 1, founders, placements, departures, endings, lostJoiners, replicationChanges);
+        return new RingTopology(
+                epoch, version + 1, founders, placements, departures, endings, lostJoiners, replicationChanges);
     }
 
     RingTopology withEpoch(long newEpoch) {
-        return new RingTopology(newEpoch, version, founders, placements, departures, endings, lostJoiners, replicationChanges);
+        return new RingTopology(
+                newEpoch, version, founders, placements, departures, endings, lostJoiners, replicationChanges);
     }
 
     /** Describes how this topology differs from an earlier one. */

@@ -14,8 +14,7 @@ import java.util.List;
  * Holds back the reply to a schema change for a moment, so that a change of replication with little data has finished when
  * the client continues.
  */
-record AlterReply(
-        ActorRef<Node.Command> node, List<String> keyspaces, ActorRef<? super SchemaOutcome> replyTo) {
+record AlterReply(ActorRef<Node.Command> node, List<String> keyspaces, ActorRef<? super SchemaOutcome> replyTo) {
     /** Half of the request timeout of Cassandra's Java driver. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
@@ -34,7 +33,8 @@ record AlterReply(
                 .toList();
         return altered.isEmpty()
                 ? change.replyTo()
-                : context.spawnAnonymous(new AlterReply(context.getSelf(), altered, change.replyTo()).awaitingOutcome());
+                : context.spawnAnonymous(
+                        new AlterReply(context.getSelf(), altered, change.replyTo()).awaitingOutcome());
     }
 
     private Behavior<Object> awaitingOutcome() {

@@ -1,13 +1,13 @@
 package io.ringsim.node;
 
-import io.ringsim.metadata.ReplicationChange;
-import io.ringsim.operation.TopologyProtocol;
 import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataMessage.Agreed;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.node.MetadataProposer.Kind;
 import io.ringsim.node.MetadataProposer.Task;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.SchemaOutcome;
@@ -132,8 +132,10 @@ final class MetadataRequestHandler {
         if (isChanged) {
             publish(entry, replyTo);
         } else if (isBasedOn(request, entry) && needsNewerFormat(request, entry)) {
-            replyTo.tell(new SchemaOutcome.Refused("The replication of a keyspace with tables cannot change during an"
-                    + " upgrade, because hosts of the earlier release would not stream its data. Upgrade all hosts first"));
+            replyTo.tell(
+                    new SchemaOutcome.Refused(
+                            "The replication of a keyspace with tables cannot change during an"
+                                    + " upgrade, because hosts of the earlier release would not stream its data. Upgrade all hosts first"));
         } else if (isBasedOn(request, entry)) {
             replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
         } else {

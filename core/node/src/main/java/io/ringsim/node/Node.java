@@ -1,6 +1,5 @@
 package io.ringsim.node;
 
-import io.ringsim.operation.logged.ReplicationDriver;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -30,6 +29,7 @@ import io.ringsim.operation.OperationPreconditions;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.dispatch.OperationSteps;
+import io.ringsim.operation.logged.ReplicationDriver;
 import io.ringsim.operation.service.BootstrapTokenService;
 import io.ringsim.operation.service.Removals;
 import io.ringsim.operation.service.Repairs;
@@ -533,8 +533,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Behavior<Command> onChangeSchema(ChangeSchema change) {
-        return onMetadata(new MetadataLog.Requested(
-                new MetadataRequest.ChangeSchema(Optional.of(change.from()), any -> change.to(), AlterReply.addressFor(change, getContext()))));
+        return onMetadata(new MetadataLog.Requested(new MetadataRequest.ChangeSchema(
+                Optional.of(change.from()), any -> change.to(), AlterReply.addressFor(change, getContext()))));
     }
 
     private Behavior<Command> onMetadata(MetadataLog.Event event) {

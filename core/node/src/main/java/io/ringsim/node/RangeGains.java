@@ -3,8 +3,8 @@ package io.ringsim.node;
 import io.ringsim.metadata.SavedMetadata.Unfilled;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
-import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -56,10 +56,7 @@ final class RangeGains {
      * @return whether there are gained ranges, and all of them may be set aside
      */
     private static boolean checkGains(
-            KeyspaceRanges gained,
-            RangeSources change,
-            Predicate<TokenRange> wasReplicated,
-            Keyspace keyspace) {
+            KeyspaceRanges gained, RangeSources change, Predicate<TokenRange> wasReplicated, Keyspace keyspace) {
         for (var pending : change.view().futureRangesOf(change.self(), keyspace)) {
             boolean isSafe = wasReplicated.test(pending)
                     || gained.ranges().stream().anyMatch(range -> range.contains(pending.right()));
@@ -72,8 +69,7 @@ final class RangeGains {
     }
 
     /** Returns the node's current and pending ranges after the change, minus those that it had before the change. */
-    private static List<TokenRange> gainedRanges(
-            RangeSources change, Keyspace oldKeyspace, Keyspace keyspace) {
+    private static List<TokenRange> gainedRanges(RangeSources change, Keyspace oldKeyspace, Keyspace keyspace) {
         var self = change.self();
         var oldView = change.oldView();
         var view = change.view();

@@ -1,10 +1,9 @@
 package io.ringsim.node;
 
-import io.ringsim.ring.Keyspace;
 import io.ringsim.metadata.OwnershipChange;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
 import java.util.ArrayList;

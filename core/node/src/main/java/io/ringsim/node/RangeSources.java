@@ -1,11 +1,10 @@
 package io.ringsim.node;
 
-import io.ringsim.schema.KeyspaceDefinition;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.metadata.RingTopology.Departure;
 import io.ringsim.metadata.SavedMetadata.Unfilled;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
@@ -14,6 +13,7 @@ import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.schema.KeyspaceDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,8 +62,7 @@ record RangeSources(
      * The list is empty if no source is left. The result is absent if the token is no longer unfilled, because this node
      * has received its data or no longer replicates it.
      */
-    private Optional<List<NodeId>> follow(
-            List<NodeId> sources, Token token, Keyspace oldKeyspace, Keyspace keyspace) {
+    private Optional<List<NodeId>> follow(List<NodeId> sources, Token token, Keyspace oldKeyspace, Keyspace keyspace) {
         // Only the former strategy shows where the changes of the ring have moved data.
         var oldStrategy = oldKeyspace.replication();
         var replicasAfterMoves = oldStrategy.replicas(view.ring(), token);
@@ -97,7 +96,8 @@ record RangeSources(
                 && target.replicas(oldView.ring(), token).contains(self)
                 && !oldKeyspace.replication().replicas(oldView.ring(), token).contains(self)
                 && entry.history().changesAfter(before.epoch()).stream()
-                        .anyMatch(change -> change.replicationOf(oldKeyspace.name()).equals(Optional.of(target)));
+                        .anyMatch(change ->
+                                change.replicationOf(oldKeyspace.name()).equals(Optional.of(target)));
     }
 
     /** Returns the ranges of other nodes whose last replica the later entry removes or replaces. */
@@ -158,7 +158,8 @@ record RangeSources(
     /** Returns whether the node is a replica of the token in a view, or after one of its pending changes. */
     boolean isReplica(RingView ringView, Keyspace keyspace, Token token) {
         return keyspace.replication().replicas(ringView.ring(), token).contains(self)
-                || ringView.futureRings(keyspace).stream().anyMatch(ring -> ring.replicas(token).contains(self));
+                || ringView.futureRings(keyspace).stream()
+                        .anyMatch(ring -> ring.replicas(token).contains(self));
     }
 
     private static Stream<TokenRing> ringsOf(RingView ringView) {
@@ -167,9 +168,7 @@ record RangeSources(
     }
 
     private static Optional<Keyspace> keyspaceOf(ClusterMetadata metadata, KeyspaceRanges ranges) {
-        return metadata.schema()
-                .keyspace(ranges.keyspace())
-                .map(KeyspaceDefinition::keyspace);
+        return metadata.schema().keyspace(ranges.keyspace()).map(KeyspaceDefinition::keyspace);
     }
 
     /** Splits ranges into parts that have one set of replicas in each ring, and groups the parts by their sources. */

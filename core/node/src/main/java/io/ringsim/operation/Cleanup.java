@@ -57,7 +57,8 @@ public record Cleanup(NodeId node) implements Request {
     private boolean hasPendingRanges(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
         return Stream.concat(keyspaces.stream(), choice.rules().unalteredSystemKeyspaces(keyspaces).stream())
                 .anyMatch(keyspace -> !view.pendingRanges(keyspace.replication())
-                        .rangesOf(node)
-                        .isEmpty() || view.altering().containsKey(keyspace.name()));
+                                .rangesOf(node)
+                                .isEmpty()
+                        || view.altering().containsKey(keyspace.name()));
     }
 }

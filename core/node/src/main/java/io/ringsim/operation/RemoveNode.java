@@ -21,7 +21,10 @@ import org.apiguardian.api.API;
  * @param lost further members whose data is known to be lost
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record RemoveNode(NodeId node, boolean force, @API(status = API.Status.INTERNAL) List<NodeId> lost) implements RestoreRequest {
+public record RemoveNode(
+        NodeId node,
+        boolean force,
+        @API(status = API.Status.INTERNAL) List<NodeId> lost) implements RestoreRequest {
     /** The operator note for all operations that restore a replica's data from other replicas. */
     static final String REPAIR_AFTERWARDS =
             "writes that reached only the lost replica are not restored: run repair afterwards";

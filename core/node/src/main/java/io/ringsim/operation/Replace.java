@@ -27,7 +27,13 @@ import org.apiguardian.api.API;
  * @param lost further members whose data is known to be lost
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record Replace(NodeId node, NodeId replaced, Location location, boolean force, @API(status = API.Status.INTERNAL) List<NodeId> lost) implements JoinRequest, RestoreRequest {
+public record Replace(
+        NodeId node,
+        NodeId replaced,
+        Location location,
+        boolean force,
+        @API(status = API.Status.INTERNAL) List<NodeId> lost)
+        implements JoinRequest, RestoreRequest {
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)
     public Replace {

@@ -1,14 +1,14 @@
 package io.ringsim.operation;
 
-import io.ringsim.ring.Status;
-import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
 import io.ringsim.spi.Membership;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.ringsim.ring;
 
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -45,7 +45,8 @@ public record ReplicaChange(TokenRange range, List<NodeId> before, List<NodeId> 
         return ring.ranges().stream()
                 .map(range -> new ReplicaChange(
                         range, before.replicas(ring, range.right()), after.replicas(ring, range.right())))
-                .filter(change -> !change.gaining().isEmpty() || !change.losing().isEmpty())
+                .filter(change ->
+                        !change.gaining().isEmpty() || !change.losing().isEmpty())
                 .toList();
     }
 

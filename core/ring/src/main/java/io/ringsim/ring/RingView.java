@@ -1,6 +1,5 @@
 package io.ringsim.ring;
 
-import java.util.stream.Stream;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -384,7 +384,8 @@ public final class RingView {
             return List.of();
         }
         return Stream.concat(
-                        futureRings().values().stream().map(future -> new ReplicatedRing(future, keyspace.replication())),
+                        futureRings().values().stream()
+                                .map(future -> new ReplicatedRing(future, keyspace.replication())),
                         Stream.ofNullable(target).map(replication -> new ReplicatedRing(ring, replication)))
                 .toList();
     }

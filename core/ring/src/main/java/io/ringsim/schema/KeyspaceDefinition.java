@@ -1,11 +1,11 @@
 package io.ringsim.schema;
 
-import org.apiguardian.api.API;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.ReplicationStrategy;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The definition of a keyspace. Immutable.

@@ -1,6 +1,5 @@
 package io.ringsim.server;
 
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
@@ -10,6 +9,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;

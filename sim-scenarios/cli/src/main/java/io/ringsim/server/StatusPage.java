@@ -3,6 +3,7 @@ package io.ringsim.server;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.host.LiveRing;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.report.Json;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -29,6 +30,7 @@ public enum StatusPage {
                             line -> line.endpoint().location().datacenter(), TreeMap::new, Collectors.toList()));
             datacenters.forEach((datacenter, lines) -> text.append(formatDatacenter(datacenter, lines)));
             text.append(formatUnrepaired(ring.host().metrics().unrepaired()));
+            replicationChanges(ring).forEach(change -> text.append(change).append('\n'));
             problems(ring).forEach(problem -> text.append(problem).append('\n'));
             return text.toString();
         }
@@ -44,7 +46,12 @@ public enum StatusPage {
                     long load,
                     int tokens,
                     double owns) {}
-            record Page(String schema, List<Row> nodes, Map<String, Long> unrepairedSeconds, List<String> problems) {}
+            record Page(
+                    String schema,
+                    List<Row> nodes,
+                    Map<String, Long> unrepairedSeconds,
+                    List<String> replicationChanges,
+                    List<String> problems) {}
             var rows = ring.lines().stream()
                     .map(line -> new Row(
                             line.node(),
@@ -60,7 +67,8 @@ public enum StatusPage {
                     .metrics()
                     .unrepaired()
                     .forEach((table, time) -> unrepaired.put(table.toString(), time.toSeconds()));
-            return Json.pretty(new Page("ringsim/live-status/1", rows.toList(), unrepaired, problems(ring)));
+            return Json.pretty(new Page(
+                    "ringsim/live-status/1", rows.toList(), unrepaired, replicationChanges(ring), problems(ring)));
         }
     },
     RING {
@@ -217,6 +225,13 @@ public enum StatusPage {
     }
 
     /** Returns one line for each problem of this host's nodes. */
+    private static List<String> replicationChanges(LiveRing ring) {
+        return ring.from().stream()
+                .flatMap(state -> state.knowledge().replicationChanges().stream())
+                .map(ReplicationChange::toString)
+                .toList();
+    }
+
     private static List<String> problems(LiveRing ring) {
         return ring.host().nodes().stream()
                 .flatMap(node -> node.problemDescription().stream())

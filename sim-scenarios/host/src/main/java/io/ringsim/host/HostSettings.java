@@ -163,7 +163,8 @@ public record HostSettings(
 
         /** {@return a copy for a seed host, which takes part in founding a new ring} */
         public Joining asSeed() {
-            return new Joining(bootstrap, /* seed= */ true, tokens, allocateFor, retry, replaced, forcesReplacement, initialHosts);
+            return new Joining(
+                    bootstrap, /* seed= */ true, tokens, allocateFor, retry, replaced, forcesReplacement, initialHosts);
         }
 
         /**
@@ -173,7 +174,8 @@ public record HostSettings(
          * @throws IllegalArgumentException if {@code hosts} is negative
          */
         public Joining withInitialHosts(int hosts) {
-            return new Joining(bootstrap, seed, tokens, allocateFor, retry, replaced, forcesReplacement, OptionalInt.of(hosts));
+            return new Joining(
+                    bootstrap, seed, tokens, allocateFor, retry, replaced, forcesReplacement, OptionalInt.of(hosts));
         }
 
         /**

@@ -119,7 +119,9 @@ final class OperationTracker {
     private boolean isTracked(Request request) {
         if (command instanceof RingHost.Operate operate) {
             boolean areJoins = request instanceof JoinRequest && operate.request() instanceof JoinRequest;
-            return areJoins ? request.node().equals(operate.request().node()) : operate.request().ownsStreamsOf(request);
+            return areJoins
+                    ? request.node().equals(operate.request().node())
+                    : operate.request().ownsStreamsOf(request);
         } else if (command instanceof RingHost.ResumeJoin resume) {
             return request.node().equals(resume.node());
         }

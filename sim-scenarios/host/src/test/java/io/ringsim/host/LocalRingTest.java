@@ -260,7 +260,7 @@ class LocalRingTest {
     }
 
     @Test
-    void aPowerLossLosesUnsyncedWritesButAShutdownFlushes() throws IOException {
+    void aShutdownFlushesAndAPowerLossLosesNoWrite() throws IOException {
         members.await(orders(system).put("alice", "tea", ALL));
         members.simulation.stop(system);
         members.assertFails(orders(system).get("alice", ONE), Kind.FAILED, "terminated");
@@ -275,7 +275,7 @@ class LocalRingTest {
 
         assertThat(members.all(orders(third).scan(ALL), third))
                 .contains(Map.entry("alice", "tea"))
-                .hasSizeLessThan(101);
+                .hasSize(101);
     }
 
     @Test

@@ -106,7 +106,7 @@ class RingHostTest {
     }
 
     @Test
-    void aCrashedNodeLosesExactlyTheWritesSinceItsLastSync() {
+    void aCrashedNodeLosesNoAcknowledgedWrite() {
         write("alice");
         simulation.runFor(Duration.ofSeconds(11));
         write("bob");
@@ -115,7 +115,7 @@ class RingHostTest {
         assertThat(restart(FIRST)).isEqualTo(COMPLETED);
 
         assertThat(has("alice")).isTrue();
-        assertThat(has("bob")).isFalse();
+        assertThat(has("bob")).isTrue();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.ringsim.explain;
 
-import io.ringsim.ring.Keyspace;
 import io.ringsim.check.client.StoredValues;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ReadOutcome;
@@ -22,6 +21,7 @@ import io.ringsim.hardware.DiskObserver;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRange;

@@ -1,9 +1,9 @@
 package io.ringsim.history;
 
-import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.balance.Topology;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Alter;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;

@@ -234,8 +234,9 @@ public final class RunLog implements RingObserver {
     private int operationId(Request request) {
         return requested.stream()
                 .map(RequestedOperation::operation)
-                .filter(operation -> operation.ownsStreamsOf(request) || (operation.hasRequestType(request.getClass())
-                        && operation.node().equals(request.node())))
+                .filter(operation -> operation.ownsStreamsOf(request)
+                        || (operation.hasRequestType(request.getClass())
+                                && operation.node().equals(request.node())))
                 .filter(this::isRunningOrJustEnded)
                 .findFirst()
                 .map(operationIds::get)

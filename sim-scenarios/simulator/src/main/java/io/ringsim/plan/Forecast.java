@@ -1,15 +1,15 @@
 package io.ringsim.plan;
 
-import io.ringsim.operation.Alter;
-import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.EmptySources;
 import io.ringsim.history.Risks;
 import io.ringsim.history.RunText;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.OperationKind;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
@@ -332,8 +332,8 @@ public record Forecast(
         List<Plan> steps = run.change().kind() == Change.Kind.SEQUENCE ? List.of() : run.steps();
         for (var step : steps) {
             // The advice for a bootstrap is left out, because the runbook already gives it for each new node.
-            boolean isStreamedAlter =
-                    step.operation().hasRequestType(Alter.class) && !step.operation().hasEffect(Effect.SKIPS_STREAMING);
+            boolean isStreamedAlter = step.operation().hasRequestType(Alter.class)
+                    && !step.operation().hasEffect(Effect.SKIPS_STREAMING);
             if (step.verdict().works() && !step.operation().hasRequestType(Bootstrap.class) && !isStreamedAlter) {
                 step.operation().request(Request.class).ifPresent(request -> notes.addAll(request.notes()));
             }

@@ -1,6 +1,5 @@
 package io.ringsim.process;
 
-import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Completed;
@@ -10,6 +9,7 @@ import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import java.time.Duration;
@@ -127,7 +127,8 @@ public final class TrackedOperation {
 
     /** {@return whether the operation has a request whose kind has the given effect} */
     public boolean hasEffect(Effect effect) {
-        return request.filter(requested -> requested.kind().has(effect, protocol)).isPresent();
+        return request.filter(requested -> requested.kind().has(effect, protocol))
+                .isPresent();
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */

@@ -1,7 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.operation.TopologyProtocol;
-import io.ringsim.operation.Replace;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Bootstrap;
@@ -11,9 +9,11 @@ import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.operation.TokenChoice;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;

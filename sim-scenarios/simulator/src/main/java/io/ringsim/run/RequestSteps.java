@@ -1,10 +1,10 @@
 package io.ringsim.run;
 
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Refused;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.TokenChoice;

@@ -1,6 +1,5 @@
 package io.ringsim.workload;
 
-import io.ringsim.ring.Keyspace;
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
@@ -21,6 +20,7 @@ import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;

@@ -72,8 +72,9 @@ final class KeyspaceChanges {
     private static List<String> alterWarnings(
             KeyspaceDefinition before, KeyspaceDefinition after, TopologySummary ring) {
         var warnings = new ArrayList<>(replicationWarnings(after, ring));
-        if (!ring.streamsToNewReplicas() && after.keyspace().replication().replicationFactor()
-                > before.keyspace().replication().replicationFactor()) {
+        if (!ring.streamsToNewReplicas()
+                && after.keyspace().replication().replicationFactor()
+                        > before.keyspace().replication().replicationFactor()) {
             warnings.add(
                     "When increasing replication factor you need to run a full (-full) repair to distribute the data.");
         }

@@ -1,7 +1,5 @@
 package io.ringsim.cql.ddl;
 
-import java.util.List;
-import io.ringsim.schema.KeyspaceDefinition;
 import static com.datastax.oss.protocol.internal.ProtocolConstants.ConsistencyLevel.QUORUM;
 import static io.ringsim.cql.response.CqlError.check;
 
@@ -18,8 +16,10 @@ import io.ringsim.cql.syntax.Statement;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.node.Node;
 import io.ringsim.probe.Probe;
+import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;

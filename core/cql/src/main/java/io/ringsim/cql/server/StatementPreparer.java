@@ -175,7 +175,8 @@ public final class StatementPreparer {
         var knowledge = latest.state().knowledge();
         var members = knowledge.view().members();
         return new TopologySummary(
-                members.stream().map(StatementPreparer::datacenter).toList(), knowledge.topology().isPresent());
+                members.stream().map(StatementPreparer::datacenter).toList(),
+                knowledge.topology().isPresent());
     }
 
     private static String datacenter(Endpoint member) {

@@ -1,10 +1,5 @@
 package io.ringsim.operation.dispatch;
 
-import java.util.Optional;
-import java.time.Duration;
-import io.ringsim.operation.step.ReplicationWait;
-import io.ringsim.operation.service.Removals;
-import io.ringsim.operation.Operation;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Alter;
@@ -17,6 +12,7 @@ import io.ringsim.operation.Drain;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
@@ -37,12 +33,15 @@ import io.ringsim.operation.maintenance.RebuildSteps;
 import io.ringsim.operation.maintenance.RepairSteps;
 import io.ringsim.operation.maintenance.StoreSteps;
 import io.ringsim.operation.maintenance.StreamRangesSteps;
+import io.ringsim.operation.service.Removals;
 import io.ringsim.operation.step.OperationContext;
+import io.ringsim.operation.step.ReplicationWait;
 import io.ringsim.operation.step.Steps;
 import io.ringsim.operation.topology.AssassinateSteps;
 import io.ringsim.operation.topology.RemoveNodeSteps;
 import io.ringsim.operation.topology.TopologyOperations;
-import java.util.function.BiFunction;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Maps each {@link Request} to the steps that run it, under the node's {@link TopologyProtocol}. */
 public final class OperationSteps {
@@ -85,17 +84,18 @@ public final class OperationSteps {
             case MOVE -> topology.move((Move) request, knowledge);
             case REMOVE ->
                 topology.refresh(
-                        knowledge,
-                        new RemoveNodeSteps(operation, steps, topology, removals.orElseThrow(), (RemoveNode) request)::begin);
-            case ASSASSINATE -> topology.refresh(
+                        knowledge, new RemoveNodeSteps(operation, steps, topology, removals.orElseThrow(), (RemoveNode)
+                                request)::begin);
+            case ASSASSINATE ->
+                topology.refresh(
                         knowledge, new AssassinateSteps(operation, steps, topology, (Assassinate) request)::begin);
             case REBUILD -> RebuildSteps.begin(operation, steps, topology, (Rebuild) request, knowledge);
             case REPAIR -> RepairSteps.begin(operation, steps, topology, (Repair) request, knowledge);
             case STREAM_RANGES ->
-                        new StreamRangesSteps(operation, steps, topology, (StreamRanges) request).begin(knowledge);
+                new StreamRangesSteps(operation, steps, topology, (StreamRanges) request).begin(knowledge);
             case CLEANUP -> new CleanupSteps(operation, steps, topology, (Cleanup) request).begin(knowledge);
             case LOAD_SNAPSHOT ->
-                        LoadSnapshotSteps.begin(operation, steps, topology, (LoadSnapshot) request, knowledge);
+                LoadSnapshotSteps.begin(operation, steps, topology, (LoadSnapshot) request, knowledge);
             case SNAPSHOT -> new StoreSteps(operation, steps).takeSnapshot((TakeSnapshot) request, knowledge);
             case CLEAR_SNAPSHOT -> new StoreSteps(operation, steps).clearSnapshot((ClearSnapshot) request);
             case FLUSH -> new StoreSteps(operation, steps).flush();

@@ -1,12 +1,12 @@
 package io.ringsim.operation.logged;
 
-import io.ringsim.ring.ReplicaChange;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.RestoreRequest;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicaChange;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.movement.Refusal;
 import java.util.List;
@@ -63,7 +63,10 @@ record AwaitedReplicas(RestoreRequest request, RingKnowledge knowledge, Predicat
         var ring = knowledge.view().ring();
         var absent = replicas.stream()
                 .filter(node -> isLost(node) || !alive.test(node))
-                .filter(node -> knowledge.endingOf(node).filter(RingTopology.Ending::hasHandedOver).isEmpty())
+                .filter(node -> knowledge
+                        .endingOf(node)
+                        .filter(RingTopology.Ending::hasHandedOver)
+                        .isEmpty())
                 .toList();
         int quorum = level.required(strategy, ring, ring.location(dead()).datacenter());
         return absent.size() >= quorum ? absent : List.of();

@@ -1,13 +1,11 @@
 package io.ringsim.operation.logged;
 
-import java.util.Optional;
-import io.ringsim.ring.movement.Refusal;
-import io.ringsim.operation.RestoreRequest;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.RestoreRequest;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
@@ -17,10 +15,12 @@ import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.ProgressBarrier;
 import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

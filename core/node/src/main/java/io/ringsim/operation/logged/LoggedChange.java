@@ -1,6 +1,5 @@
 package io.ringsim.operation.logged;
 
-import io.ringsim.ring.movement.MovementPlan;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
@@ -33,6 +32,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.ProgressBarrier;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;

@@ -87,11 +87,13 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
         boolean mayWait = !replace.isSameName() && replace.refusal(knowledge).isEmpty();
         var change = newChange(request);
         if (mayWait && change.missingSources(knowledge).isPresent()) {
-            return change.awaitingLiveness(knowledge, later -> Optional.of(later)
-                    .filter(latest -> replace.refusal(latest).isEmpty())
-                    .flatMap(change::missingSources)
-                    .map(steps::refuse)
-                    .orElseGet(() -> startReplace(replace, later)));
+            return change.awaitingLiveness(
+                    knowledge,
+                    later -> Optional.of(later)
+                            .filter(latest -> replace.refusal(latest).isEmpty())
+                            .flatMap(change::missingSources)
+                            .map(steps::refuse)
+                            .orElseGet(() -> startReplace(replace, later)));
         }
         return replace.takeTokens(knowledge, tokens -> {
             var announcement = replace.isSameName()

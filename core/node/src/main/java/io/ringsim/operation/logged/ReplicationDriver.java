@@ -115,7 +115,8 @@ public final class ReplicationDriver {
             return idle(knowledge);
         }
         Probe.REPLICATION_CHANGE_TAKEN_OVER.reach();
-        return propose(entry -> withEach(entry, change -> change.withDriver(self)), knowledge, (later, any) -> idle(later));
+        return propose(
+                entry -> withEach(entry, change -> change.withDriver(self)), knowledge, (later, any) -> idle(later));
     }
 
     /** Chooses a change and its transfers, and waits until no write can succeed on the old replicas alone. */
@@ -160,8 +161,8 @@ public final class ReplicationDriver {
     /** Asks each receiver to fetch its ranges. */
     private Behavior<Command> streaming(RingKnowledge knowledge, Attempt attempt, List<Transfer> transfers, Next next) {
         sequence++;
-        var byReceiver = transfers.stream()
-                .collect(Collectors.groupingBy(Transfer::to, TreeMap::new, Collectors.toList()));
+        var byReceiver =
+                transfers.stream().collect(Collectors.groupingBy(Transfer::to, TreeMap::new, Collectors.toList()));
         byReceiver.forEach((receiver, own) -> operation
                 .actors()
                 .repairs()
@@ -233,8 +234,9 @@ public final class ReplicationDriver {
         }
         Probe.REPLICATION_CHANGE_RETRIED.reach();
         failureCount++;
-        var obstacle = Optional.of(new Obstacle(why.reason(), why.nodes()));
-        if (knowledge.replicationChanges().stream().noneMatch(change -> change.obstacle().equals(obstacle))) {
+        var obstacle = Optional.of(new Obstacle(why.cause().name(), why.reason(), why.nodes()));
+        if (knowledge.replicationChanges().stream()
+                .noneMatch(change -> change.obstacle().equals(obstacle))) {
             steps.context().getLog().warn("{}", attempt.change().withObstacle(obstacle));
         }
         var delay = RETRY_DELAY.multipliedBy(Math.min(failureCount, RETRY_FACTOR_MAX));
@@ -253,7 +255,8 @@ public final class ReplicationDriver {
     /** Edits the attempt's change in the log. Starts again if the log fails, or if the attempt is outdated. */
     private Behavior<Command> update(
             RingKnowledge knowledge, Attempt attempt, UnaryOperator<ReplicationChange> edit, Next next) {
-        UnaryOperator<ReplicationChange> editOwn = change -> change.isSameAs(attempt.change()) ? edit.apply(change) : change;
+        UnaryOperator<ReplicationChange> editOwn =
+                change -> change.isSameAs(attempt.change()) ? edit.apply(change) : change;
         return propose(ifValid(attempt, entry -> withEach(entry, editOwn)), knowledge, (later, outcome) -> {
             if (outcome instanceof SchemaOutcome.Failure) {
                 return steps.sleep(RETRY_DELAY, later, this::idle);

@@ -312,7 +312,8 @@ public final class LoadSnapshotSteps {
                 ? SnapshotSet.findMissingData(
                         snapshotSet.specs(), keyspaces, initialKnowledge.view().ring())
                 : List.of();
-        boolean isUnchanged = knowledge.view().futureRings().isEmpty() && knowledge.replicationChanges().isEmpty()
+        boolean isUnchanged = knowledge.view().futureRings().isEmpty()
+                && knowledge.replicationChanges().isEmpty()
                 && knowledge.view().ring().equals(initialKnowledge.view().ring())
                 && knowledge.keyspaces().containsAll(keyspaces);
         return isUnchanged

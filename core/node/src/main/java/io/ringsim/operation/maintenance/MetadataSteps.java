@@ -1,30 +1,30 @@
 package io.ringsim.operation.maintenance;
 
-import java.util.function.Predicate;
-import java.util.TreeMap;
-import java.util.Set;
-import io.ringsim.schema.KeyspaceDefinition;
-import io.ringsim.ring.movement.MissingData;
-import io.ringsim.ring.Keyspace;
-import io.ringsim.operation.step.ReplicationWait;
-import io.ringsim.operation.Operation.Failure;
-import io.ringsim.operation.Operation.Cause;
-import io.ringsim.metadata.ReplicationChange;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.operation.Alter;
+import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.operation.step.OperationContext;
+import io.ringsim.operation.step.ReplicationWait;
 import io.ringsim.operation.step.Steps;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The steps of the operations that only change the metadata log. */
 public record MetadataSteps(OperationContext operation, Steps steps) {
@@ -56,7 +56,8 @@ public record MetadataSteps(OperationContext operation, Steps steps) {
                     operation.node()));
         }
         var targets = changed.now().keyspaces().stream()
-                .filter(definition -> request.keyspace().stream().allMatch(definition.keyspace().name()::equals))
+                .filter(definition -> request.keyspace().stream()
+                        .allMatch(definition.keyspace().name()::equals))
                 .map(KeyspaceDefinition::requested)
                 .toList();
         // The log forgets a change when it finishes, so what it lacks is noted while it is pending.
@@ -75,11 +76,12 @@ public record MetadataSteps(OperationContext operation, Steps steps) {
 
     private Behavior<Command> complete(
             Alter request, RingKnowledge knowledge, List<Keyspace> targets, Completed outcome, Set<NodeId> late) {
-        boolean isSuperseded = knowledge.topology().isPresent()
-                && !knowledge.keyspaces().containsAll(targets);
+        boolean isSuperseded =
+                knowledge.topology().isPresent() && !knowledge.keyspaces().containsAll(targets);
         if (isSuperseded) {
             return steps.fail(Failure.of(
-                    Cause.CONCURRENT_CHANGE, "the keyspace was altered again or dropped before the change had finished"));
+                    Cause.CONCURRENT_CHANGE,
+                    "the keyspace was altered again or dropped before the change had finished"));
         }
         steps.reportMissing(outcome.missing());
         return steps.completeAfter(

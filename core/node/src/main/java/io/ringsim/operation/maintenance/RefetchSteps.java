@@ -136,7 +136,8 @@ final class RefetchSteps {
     /** Returns the pending and the current ranges of the replica. */
     private List<TokenRange> rangesToFetch(RingKnowledge knowledge, ReplicationStrategy strategy) {
         var view = knowledge.view();
-        var ranges = new ArrayList<>(view.futureRangesOf(replica, findKeyspace(knowledge).orElseThrow()));
+        var ranges = new ArrayList<>(
+                view.futureRangesOf(replica, findKeyspace(knowledge).orElseThrow()));
         if (view.ring().isMember(replica)) {
             ranges.addAll(strategy.rangesOf(view.ring(), replica));
         }

@@ -1,6 +1,5 @@
 package io.ringsim.operation.maintenance;
 
-import io.ringsim.ring.Keyspace;
 import akka.actor.typed.Behavior;
 import io.ringsim.data.TableId;
 import io.ringsim.metadata.MetadataRequest;
@@ -15,6 +14,7 @@ import io.ringsim.operation.step.Steps;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.Improvement;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRange;

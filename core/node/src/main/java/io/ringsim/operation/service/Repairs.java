@@ -1,10 +1,5 @@
 package io.ringsim.operation.service;
 
-import java.util.List;
-import io.ringsim.data.TableId;
-import io.ringsim.ring.movement.Transfer;
-import io.ringsim.operation.Request;
-import io.ringsim.operation.Alter;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.DeadLetterSuppression;
@@ -15,22 +10,27 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.data.TableId;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Failures;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Repair;
+import io.ringsim.operation.Request;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TopologyRules;
+import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -190,14 +190,16 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private Behavior<Command> abort(List<Long> ids) {
-        ids.forEach(id -> send(requireNonNull(pendingRequests.get(id)).command().replica(), new RepairMessage.Abort(id)));
+        ids.forEach(
+                id -> send(requireNonNull(pendingRequests.get(id)).command().replica(), new RepairMessage.Abort(id)));
         return abandon(ids);
     }
 
     private List<Long> pendingIds(boolean areFetches) {
         return pendingRequests.entrySet().stream()
                 .filter(pending -> areFetches
-                        == pending.getValue().command().request().apply(pending.getKey()) instanceof RepairMessage.Fetch)
+                        == pending.getValue().command().request().apply(pending.getKey())
+                                instanceof RepairMessage.Fetch)
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -286,7 +288,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private void reportProgress(NodeId requester, RepairMessage.Request request, int reportCount) {
-        if (request instanceof RepairMessage.Sync || request instanceof RepairMessage.Fetch || reportCount <= STORE_REPORTS_MAX) {
+        if (request instanceof RepairMessage.Sync
+                || request instanceof RepairMessage.Fetch
+                || reportCount <= STORE_REPORTS_MAX) {
             send(requester, new RepairMessage.InProgress(request.id(), request instanceof RepairMessage.Validate));
         } else {
             var why = Failure.of(Cause.DISK_FAILED, "its disk has not completed the request in 3 hours", setup.node());
@@ -299,7 +303,10 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             var exchange = entry.getValue();
             if (exchange.requester().equals(requester) && exchange.id() == id) {
                 setup.streamer()
-                        .tell(new RangeStreamer.Cancel(entry.getKey(), requester + " has cancelled its " + exchange.request().nodetoolName()));
+                        .tell(new RangeStreamer.Cancel(
+                                entry.getKey(),
+                                requester + " has cancelled its "
+                                        + exchange.request().nodetoolName()));
             }
         }
     }
@@ -348,7 +355,8 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private void startPlan(Exchange exchange, String name, List<Transfer> transfers, List<TableId> tables) {
-        var planId = setup.node() + "-" + setup.generation() + "-" + exchange.request().name() + "-" + planCount;
+        var planId = setup.node() + "-" + setup.generation() + "-"
+                + exchange.request().name() + "-" + planCount;
         planCount++;
         exchangesByPlanId.put(planId, exchange);
         setup.streamer()

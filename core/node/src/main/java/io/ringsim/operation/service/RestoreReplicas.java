@@ -128,7 +128,8 @@ final class RestoreReplicas {
     /** Plans the transfers of the whole removal. The result is empty if the removal cannot be planned on this node's view. */
     private RangeMovement movement(RingKnowledge knowledge) {
         // the REMOVING state may arrive before this node has marked the dead node down
-        var alive = knowledge.alive(setup.node()).and(node -> !node.equals(setup.dead()) && !knowledge.hasLostData(node));
+        var alive =
+                knowledge.alive(setup.node()).and(node -> !node.equals(setup.dead()) && !knowledge.hasLostData(node));
         var sources = setup.settings().sourceChoice(/* strict= */ false, alive);
         var plan = RangeMovement.remove(knowledge.viewToPlanOn(), knowledge.keyspaces(), setup.dead(), sources);
         if (setup.settings().quorumSources()) {

@@ -10,9 +10,12 @@ import io.ringsim.operation.step.Steps.Next;
 import io.ringsim.operation.step.Steps.OnFailure;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The step that waits for changes of replication to end. It has no timeout while their streams run, which have their own.
@@ -22,6 +25,9 @@ import java.util.function.Predicate;
 public record ReplicationWait(OperationContext operation, Steps steps, Predicate<ReplicationChange> isAwaited) {
     /** How long a change may need to get past an obstacle, such as the restart of a replica. */
     public static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
+
+    /** The causes that get no grace period, because their remedy is another operation, perhaps of this node. */
+    private static final Set<Cause> LASTING_CAUSES = EnumSet.of(Cause.CORRUPT_REPLICA, Cause.DISK_FULL);
 
     /**
      * Continues with {@code next} once the changes have ended.
@@ -37,14 +43,18 @@ public record ReplicationWait(OperationContext operation, Steps steps, Predicate
         return untilBlocked(
                 knowledge,
                 next,
-                (later, why) -> steps.await(latest -> pending(latest).isEmpty(), gracePeriod, later, next, giveUp));
+                (later, why) -> LASTING_CAUSES.contains(why.cause())
+                        ? onBlocked.apply(later, why)
+                        : steps.await(latest -> pending(latest).isEmpty(), gracePeriod, later, next, giveUp));
     }
 
     private Behavior<Command> untilBlocked(RingKnowledge knowledge, Next next, OnFailure onBlocked) {
         return steps.awaitIndefinitely(
                 latest -> pending(latest).isEmpty() || findObstacle(latest).isPresent(),
                 knowledge,
-                later -> findObstacle(later).map(why -> onBlocked.apply(later, why)).orElseGet(() -> next.apply(later)));
+                later -> findObstacle(later)
+                        .map(why -> onBlocked.apply(later, why))
+                        .orElseGet(() -> next.apply(later)));
     }
 
     private List<ReplicationChange> pending(RingKnowledge knowledge) {
@@ -53,14 +63,15 @@ public record ReplicationWait(OperationContext operation, Steps steps, Predicate
 
     /** Returns the obstacle that the log has recorded, or the reason why this node would not hear of one. */
     private Optional<Failure> findObstacle(RingKnowledge knowledge) {
-        var alive = knowledge.alive(operation.node());
         for (var change : pending(knowledge)) {
             var obstacle = change.obstacle().or(() -> findSilence(knowledge, change.driver()));
             if (obstacle.isPresent()) {
-                var nodes = obstacle.get().nodes();
+                var cause = Stream.of(Cause.values())
+                        .filter(known -> known.name().equals(obstacle.get().cause()))
+                        .findFirst();
                 return Optional.of(new Failure(
-                        nodes.stream().allMatch(alive) ? Cause.STALLED : Cause.NODE_DOWN,
-                        nodes,
+                        cause.orElse(Cause.OTHER),
+                        obstacle.get().nodes(),
                         change.withObstacle(obstacle) + ". The change continues by itself afterwards"));
             }
         }
@@ -68,14 +79,15 @@ public record ReplicationWait(OperationContext operation, Steps steps, Predicate
     }
 
     private Optional<ReplicationChange.Obstacle> findSilence(RingKnowledge knowledge, NodeId driver) {
-        Predicate<NodeId> isDown = node ->
-                knowledge.view().knows(node) && !knowledge.alive(operation.node()).test(node);
+        Predicate<NodeId> isDown = node -> knowledge.view().knows(node)
+                && !knowledge.alive(operation.node()).test(node);
         var entry = operation.record().metadata().committed().orElseThrow();
         var down = entry.hasMajority(isDown.negate())
                 ? Optional.of(driver).filter(isDown).stream().toList()
                 : entry.voterNames().stream().filter(isDown).toList();
         return down.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ReplicationChange.Obstacle(down + " must record its steps. Start them", down));
+                : Optional.of(new ReplicationChange.Obstacle(
+                        Cause.NODE_DOWN.name(), down + " must record its steps. Start them", down));
     }
 }

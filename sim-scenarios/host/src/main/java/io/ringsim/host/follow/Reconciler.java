@@ -1,6 +1,5 @@
 package io.ringsim.host.follow;
 
-import io.ringsim.ring.TokenRing;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.follow.FollowStep.Abort;
 import io.ringsim.host.follow.FollowStep.Exit;
@@ -21,6 +20,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
@@ -184,9 +184,7 @@ public record Reconciler(
         var changing = otherChangingNodes().stream()
                 .filter(node -> !down.containsKey(node))
                 .toList();
-        return changing.isEmpty()
-                ? replacement(dead)
-                : new Wait(changing + " change the ring first");
+        return changing.isEmpty() ? replacement(dead) : new Wait(changing + " change the ring first");
     }
 
     private Operate replacement(NodeId dead) {
@@ -599,8 +597,7 @@ public record Reconciler(
 
     private boolean canSpare(NodeId node, TokenRing ring) {
         var sources = SourceChoice.relaxed(Proximity.BY_LOCATION);
-        var plan = new Decommission(node, /* force= */ false)
-                .movement(RingView.of(ring), state.keyspaces(), sources);
+        var plan = new Decommission(node, /* force= */ false).movement(RingView.of(ring), state.keyspaces(), sources);
         return !(plan instanceof Refusal);
     }
 

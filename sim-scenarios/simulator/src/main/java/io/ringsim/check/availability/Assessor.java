@@ -210,7 +210,7 @@ final class Assessor {
                 ringsAfter.computeIfAbsent(view, NaiveReplicas::ringAfterChanges),
                 keyspace.replication(),
                 state.knowledge().placements(),
- state.knowledge().topology().flatMap(topology -> topology.replicationChangeOf(keyspace.name())));
+                state.knowledge().topology().flatMap(topology -> topology.replicationChangeOf(keyspace.name())));
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.metadata.ReplicationChange;
-import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicatedRing;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
@@ -45,7 +45,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             Optional<TokenRing> after,
             ReplicationStrategy replication,
             List<RingTopology.NodePlacement> logged,
- Optional<ReplicationChange> alter) {
+            Optional<ReplicationChange> alter) {
         List<NodeId> naturalReplicas(Token token) {
             return replication.replicas(view.ring(), token);
         }
@@ -66,14 +66,18 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
          * Returns the ring after each logged change whose streaming has finished. Other changes do not affect reads.
          */
         private List<ReplicatedRing> futureRingsForReads() {
-            return ringsAfter(logged.stream().filter(RingTopology.NodePlacement::isSwitching), alter.filter(ReplicationChange::isSwitching));
+            return ringsAfter(
+                    logged.stream().filter(RingTopology.NodePlacement::isSwitching),
+                    alter.filter(ReplicationChange::isSwitching));
         }
 
-        private List<ReplicatedRing> ringsAfter(Stream<RingTopology.NodePlacement> changes, Optional<ReplicationChange> altered) {
+        private List<ReplicatedRing> ringsAfter(
+                Stream<RingTopology.NodePlacement> changes, Optional<ReplicationChange> altered) {
             var moved = changes.flatMap(
                             change -> Stream.ofNullable(view.futureRings().get(change.node())))
                     .map(ring -> new ReplicatedRing(ring, replication));
-            var replicated = altered.map(change -> new ReplicatedRing(view.ring(), change.target().replication()));
+            var replicated = altered.map(
+                    change -> new ReplicatedRing(view.ring(), change.target().replication()));
             return Stream.concat(moved, replicated.stream()).toList();
         }
 
@@ -169,8 +173,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     private List<Need> needsInAllRings(
             ConsistencyLevel level, Placement placement, String datacenter, Token token, boolean isRead) {
         var currentReplicas = group(members, List.of(), spare);
-        var needs = new ArrayList<>(
-                currentReplicas.needsAtLevel(level, placement, placement.current(), datacenter));
+        var needs = new ArrayList<>(currentReplicas.needsAtLevel(level, placement, placement.current(), datacenter));
 
         boolean readsOneReplica = level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE;
         if (isRead && !readsOneReplica) {
@@ -228,7 +231,8 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     }
 
     /** Returns how many nodes of this group a level needs: one need, or one per datacenter for EACH_QUORUM. */
-    private List<Need> needsAtLevel(ConsistencyLevel level, Placement placement, ReplicatedRing ring, String datacenter) {
+    private List<Need> needsAtLevel(
+            ConsistencyLevel level, Placement placement, ReplicatedRing ring, String datacenter) {
         int factor = ring.replication().replicationFactor(ring.ring());
         var factors = ConsistencyLevel.datacenters(ring.replication());
         return switch (level) {

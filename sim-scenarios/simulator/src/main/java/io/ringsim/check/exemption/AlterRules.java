@@ -1,11 +1,11 @@
 package io.ringsim.check.exemption;
 
-import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.check.exemption.ReplicaOverlap.Reach;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.history.RunHistory;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;

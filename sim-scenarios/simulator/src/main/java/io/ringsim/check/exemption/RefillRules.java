@@ -112,7 +112,7 @@ public final class RefillRules {
                 operations.stream().anyMatch(operation -> operation.deadNode().isPresent());
         return operations.stream()
                 .filter(gain -> gain.hasEffect(Effect.SKIPS_STREAMING))
-.filter(gain -> gain.hasRequestType(Join.class)
+                .filter(gain -> gain.hasRequestType(Join.class)
                         || (hasDeath && gain.hasRequestType(Alter.class) && gain.affectsKeyspace(keyspace)))
                 .findFirst()
                 .map(gain -> Rule.NOT_STREAMED.because(

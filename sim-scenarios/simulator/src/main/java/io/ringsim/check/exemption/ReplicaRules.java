@@ -492,9 +492,7 @@ public final class ReplicaRules {
                 && !alters.isLoweredSince(write)
                 && write.beganAfter(lastEnd(operation -> operation.deadNode().isPresent()));
         boolean isRefilled = alters.isRepaired(write, ring.now()) || alters.isRebuilt(write, replica);
-        return isOnFormerReplicas && isRefilled
-                ? Optional.empty()
-                : Optional.of(alters.exemption(write.partition()));
+        return isOnFormerReplicas && isRefilled ? Optional.empty() : Optional.of(alters.exemption(write.partition()));
     }
 
     /**
@@ -561,9 +559,7 @@ public final class ReplicaRules {
             lost = lost.or(() -> lostOnNode);
         }
         lost = lost.or(() -> displacedHolder(write, holders));
-        return lost.isEmpty() && alters.isLoweredSince(write)
-                ? Optional.of(alters.exemption(write.partition()))
-                : lost;
+        return lost.isEmpty() && alters.isLoweredSince(write) ? Optional.of(alters.exemption(write.partition())) : lost;
     }
 
     /** Excuses a write whose replicas were all displaced by a bootstrap without consistent range movement. */

@@ -143,6 +143,9 @@ public enum Rule {
     /** The operator removed the node that an end was replacing. */
     ABORTED_REPLACEMENT,
 
+    /** The session streamed for a change of replication, which another operation took back or made plan again. */
+    SUPERSEDED_ALTER,
+
     /** The session was rejected or cancelled, because a fault had cut an end off from the membership messages. */
     OUTDATED_RING,
 

@@ -4,6 +4,7 @@ import io.ringsim.history.FaultHistory;
 import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.history.StreamHistory.Failure;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TopologyRules;
@@ -64,6 +65,7 @@ public record StreamRules(
                 .or(() -> diskTooSmall(session))
                 .or(() -> regainedRange(session))
                 .or(() -> abortedReplacement(session))
+                .or(() -> supersededAlter(session))
                 .or(() -> outdatedRing(session))
                 .or(() -> changedTable(session));
     }
@@ -201,6 +203,21 @@ public record StreamRules(
         return Rule.REGAINED_RANGE.when(
                 session.causes().contains(FailureCause.RANGE_SUSPENDED) && concurrentCount > 1,
                 "another operation made an end set aside a range of the session");
+    }
+
+    private Optional<Exemption> supersededAlter(Failure session) {
+        boolean isOfAlter = sessions.stream()
+                .filter(run -> run.plan().contains("-" + OperationKind.ALTER + "-"))
+                .anyMatch(run -> run.node().equals(session.node())
+                        && run.peer().equals(session.peer())
+                        && run.started().compareTo(session.failedAt()) <= 0
+                        && run.ended().compareTo(session.openedAt()) >= 0);
+        long earlierCount = operations.stream()
+                .filter(operation -> operation.started().compareTo(session.failedAt()) <= 0)
+                .count();
+        return Rule.SUPERSEDED_ALTER.when(
+                isOfAlter && session.causes().contains(FailureCause.CANCELLED) && earlierCount > 1,
+                "another operation ended the change of replication, or changed the ring");
     }
 
     private Optional<Exemption> abortedReplacement(Failure session) {

@@ -1,6 +1,5 @@
 package io.ringsim.scenario.generate;
 
-import io.ringsim.operation.TopologyProtocol;
 import static io.ringsim.operation.OperationKind.ALTER;
 import static io.ringsim.operation.OperationKind.ASSASSINATE;
 import static io.ringsim.operation.OperationKind.BOOTSTRAP;
@@ -15,6 +14,7 @@ import static io.ringsim.operation.OperationKind.REPLACE;
 import static io.ringsim.operation.OperationKind.RESTART;
 
 import io.ringsim.operation.OperationKind;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -273,8 +273,12 @@ public final class OperationGenerator {
         boolean hasFactorPerDatacenter = options.containsKey(datacenter);
         // A higher factor is the riskier change, because former replicas regain their ranges.
         int higherFactor = PlannedRing.strategyOf(keyspace.replication()).replicationFactor(datacenter) + 1;
-        var factor = Long.toString(
-                Math.min(random.pick(streamsToNewReplicas() ? List.of(1, 2, 3, higherFactor, higherFactor) : List.of(2, 3, higherFactor, higherFactor)), ring.countMembersIn(datacenter)));
+        var factor = Long.toString(Math.min(
+                random.pick(
+                        streamsToNewReplicas()
+                                ? List.of(1, 2, 3, higherFactor, higherFactor)
+                                : List.of(2, 3, higherFactor, higherFactor)),
+                ring.countMembersIn(datacenter)));
         String option = hasFactorPerDatacenter ? datacenter : REPLICATION_FACTOR_OPTION;
         // A host that replaces itself erases its disk, and could have all replicas after the change.
         boolean mayEraseAllReplicas =
@@ -402,7 +406,8 @@ public final class OperationGenerator {
 
     /** Returns whether another replica of a dead node's ranges may be dead too, for which an unforced operation would wait. */
     private boolean mayLackSources(NodeId dead) {
-        return streamsToNewReplicas() && (ring.countDeadNodes() > 1 || ring.processOf(dead).size() > 1);
+        return streamsToNewReplicas()
+                && (ring.countDeadNodes() > 1 || ring.processOf(dead).size() > 1);
     }
 
     private boolean streamsToNewReplicas() {
@@ -441,7 +446,11 @@ public final class OperationGenerator {
         addForProcess(
                 replaceTime,
                 firstNode,
-                id -> new OperatorAction.Replace(id, deadProcess.get(newProcess.indexOf(id)), successor.location(), mayLackSources(dead.node())));
+                id -> new OperatorAction.Replace(
+                        id,
+                        deadProcess.get(newProcess.indexOf(id)),
+                        successor.location(),
+                        mayLackSources(dead.node())));
         if (isCertainToSucceed) {
             ring.addMember(successor);
         } else {

@@ -1,0 +1,110 @@
+package io.ringsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No change of the ring or of the replication makes a replica serve a range that it does not have completely. */
+@Tag("full")
+class CompleteReplicasTest {
+    private static final String RING = """
+            ringsim: 1
+            ring: { datacenters: { dc1: { nodes: 6, num_tokens: 4 } } }
+            keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: %d }, tables: { t: { rows: 20, row: 50B } } } }
+            model: { ring_delay: 5s, replace_delay: 5s }
+            """;
+
+    private static RunResult run(String text) {
+        var scenario = ScenarioReader.read(Source.of("s.yaml", text), Path.of("."), List.of(), new Problems());
+        return new RingRunner().run(scenario, 1, RunListener.SILENT);
+    }
+
+    private static RunResult run(int factor, String rest) {
+        return run(RING.formatted(factor) + rest);
+    }
+
+    @Test
+    void withAllNodesUpNoRequestFailsWhileTheFactorRisesAndFalls() {
+        var run = run(1, """
+                workload: { rate: 40/s, mix: { writes: 40%, scans: 10%, adds: 10% }, keys: { count: 60 }, consistency: QUORUM, for: 14s }
+                timeline:
+                  - { at: 1s, do: alter, node: n1, replication_factor: 3 }
+                  - { at: 4s, do: alter, node: n2, replication_factor: 5 }
+                  - { at: 7s, do: alter, node: n3, replication_factor: 2 }
+                  - { at: 10s, do: alter, node: n4, replication_factor: 1 }
+                expect: [{ metric: clients.failed, max: 0 }, { metric: clients.stale_reads, max: 0 }]
+                """);
+
+        assertThat(run.reason()).isEmpty();
+    }
+
+    @Test
+    void droppingADatacenterThatIsDownCompletesAndReportsItsRanges() {
+        var run = run("""
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 2 }, dc2: { nodes: 2, num_tokens: 2 } } }
+                keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3, dc2: 2 }, tables: { t: { rows: 5, row: 10B } } } }
+                timeline:
+                  - { at: 1s, fault: kill, node: dc2 }
+                  - { at: 40s, do: alter, node: n1, dc: dc2, replication_factor: 0 }
+                expect: [{ operation: alter n1, outcome: incomplete }]
+                """);
+
+        assertThat(run.reason()).isEmpty();
+    }
+
+    /** Only n1 and n3 have some writes, because n2 was down. Both are then down, and n3 stays so. */
+    @ParameterizedTest
+    @ValueSource(strings = {"replace, dead: n3", "replace, dead: n3, node: n7", "remove, node: n3"})
+    void aDeadNodeIsRestoredOnlyOnceEnoughSourcesAreBack(String operation) {
+        var run = run(3, """
+                workload: { rate: 30/s, mix: { writes: 20%%, deletes: 0%% }, keys: { count: 300 }, consistency: QUORUM, for: 90s }
+                timeline:
+                  - { at: 1s, fault: kill, node: n2, restart_after: 34s }
+                  - { at: 30s, fault: kill, node: n1, restart_after: 50s }
+                  - { at: 30s, fault: lose-disk, node: n3 }
+                  - { at: 45s, do: %s, retry: 5s }
+                expect: [{ metric: clients.stale_reads, max: 0 }]
+                """.formatted(operation));
+
+        assertThat(run.reason()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replace, dead: n1, node: n7", "remove, node: n1"})
+    void aForcedOperationStreamsWhatHasASourceAndUnblocksTheOneThatWaitsForIt(String forced) {
+        var run = run(3, """
+                timeline:
+                  - { at: 1s, fault: kill, node: [n1, n3] }
+                  - { at: 30s, do: replace, dead: n3, node: n8, retry: 5s }
+                  - { at: 60s, do: %s, force: true, retry: 5s }
+                """.formatted(forced));
+
+        assertThat(run.reason()).isEmpty();
+        assertThat(run.operations().stream().flatMap(operation -> operation.sessions().stream()))
+                .isNotEmpty()
+                .allMatch(session -> session.started().toSeconds() >= 60);
+    }
+
+    @Test
+    void aRangeWhoseOnlyReplicaIsDeadBlocksNothing() {
+        var run = run(1, """
+                timeline:
+                  - { at: 1s, fault: kill, node: [n1, n3] }
+                  - { at: 30s, do: replace, dead: n3, node: n7 }
+                expect: [{ operation: replace n7, outcome: incomplete }, { documented_data_loss: true }]
+                """);
+
+        assertThat(run.reason()).isEmpty();
+    }
+}
