@@ -1,5 +1,5 @@
 extends: _base.yaml
-description: Raise the replication factor from 2 to 3. The new replicas are empty until the repair.
+description: Raise the replication factor from 2 to 3. In a Cassandra profile, the new replicas are empty until the repair.
 tags: [replication]
 keyspaces:
   shop: { replication: { dc1: 2 } }

@@ -105,7 +105,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
-     * Completes this node's running removal without waiting for streaming, like {@code nodetool removenode force}.
+     * Forces this node's running removal, like {@code nodetool removenode force}.
      * Ignored if no removal is running.
      */
     @API(status = API.Status.INTERNAL)

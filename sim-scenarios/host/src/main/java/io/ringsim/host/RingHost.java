@@ -278,8 +278,8 @@ public final class RingHost {
     }
 
     /**
-     * Completes the removals that this host's nodes coordinate, without waiting for their streams ({@code nodetool
-     * removenode force}).
+     * Forces the removals that this host's nodes coordinate ({@code nodetool removenode force}). They stop waiting for nodes
+     * that are down, stream what the live replicas have, and report the other ranges.
      *
      * @param replyTo receives {@code Completed}, or {@code Refused} if no removal is in progress
      */

@@ -227,8 +227,7 @@ public final class RunningNode implements NodeInspector {
     }
 
     /**
-     * Forces the removal that this node coordinates to complete without waiting for streaming, as {@code nodetool
-     * removenode force} does.
+     * Forces the removal that this node coordinates, as {@code nodetool removenode force} does.
      *
      * @throws IllegalStateException if the node is not running
      */

@@ -102,8 +102,9 @@ public interface SimulatedNode {
     RunningOperation remove();
 
     /**
-     * Forces the {@linkplain #remove removal} of this node to complete without waiting for streaming, as {@code nodetool
-     * removenode force} does. If no such removal is running, the refusal fails the run.
+     * Forces the {@linkplain #remove removal} of this node, or starts a forced one. It streams what the live
+     * replicas have, and reports the other ranges. A Cassandra profile completes a running removal at once, as {@code nodetool
+     * removenode force} does; if none is running, the refusal fails the run.
      */
     void forceRemoval();
 

@@ -131,7 +131,7 @@ public final class AdminCommand implements Callable<Integer> {
     @Option(
             names = "--force",
             description = "With decommission or leave: proceeds even if fewer nodes remain than the replication factor."
-                    + " With remove: completes the removal in progress without waiting for streaming."
+                    + " With remove: does not wait for other nodes that are down; without NODE, forces the removal in progress."
                     + " With unsafe-recover: confirms that the missing voters will never return.")
     private boolean force;
 
