@@ -44,7 +44,7 @@ public record OwnershipChange(
                 nodes.add(placement.node());
                 states.add(placement.state());
                 hasUnstreamedArrival |=
-                        before.topology().placementOf(placement.node()).isEmpty();
+                        before.topology().placementOf(placement.node()).stream().allMatch(RingTopology.NodePlacement::skipsStreaming);
             }
         }
         for (var placement : before.topology().placements()) {

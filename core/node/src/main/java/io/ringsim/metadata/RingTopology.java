@@ -40,8 +40,13 @@ public record RingTopology(
      * @param state the node's status and tokens, with the generation of the process that asked for them
      * @param incarnation identifies the node's disk, as in {@link SavedMetadata}
      * @param isSwitching whether streaming has ended, so that reads need the new replicas too
+     * @param skipsStreaming whether the change has switched without streaming
      */
-    public record NodePlacement(Endpoint state, int incarnation, boolean isSwitching) {
+    public record NodePlacement(Endpoint state, int incarnation, boolean isSwitching, boolean skipsStreaming) {
+        public NodePlacement(Endpoint state, int incarnation, boolean isSwitching) {
+            this(state, incarnation, isSwitching, /* skipsStreaming= */ false);
+        }
+
         public NodeId node() {
             return state.node();
         }

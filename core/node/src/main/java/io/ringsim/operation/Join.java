@@ -67,9 +67,7 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     @Override
     @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
-        return preconditions.role() == OperationPreconditions.Role.JOINING
-                ? Optional.of(node + " is already joining")
-                : preconditions.rejectIfCannotJoin(
+        return preconditions.rejectIfCannotJoin(
                         location, "This node is already a member of the token ring; join aborted.");
     }
 

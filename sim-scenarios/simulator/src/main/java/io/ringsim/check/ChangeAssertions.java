@@ -188,7 +188,9 @@ final class ChangeAssertions implements RingObserver {
         var node = change.placement().node();
         var status = change.placement().status();
         boolean isStrictMovement = isStrict && (status == Status.BOOT || status == Status.MOVING);
-        if (status != Status.LEAVING && !isStrictMovement) {
+        boolean skipsStreaming = entry.topology().placementOf(node).stream().anyMatch(NodePlacement::skipsStreaming)
+                || change.placement().skipsStreaming();
+        if (skipsStreaming || (status != Status.LEAVING && !isStrictMovement)) {
             return;
         }
         long epoch = Math.max(change.epoch(), lastRingChangeEpoch);

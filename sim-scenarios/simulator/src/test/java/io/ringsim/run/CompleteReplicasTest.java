@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.file.ScenarioReader;
@@ -94,6 +95,21 @@ class CompleteReplicasTest {
         assertThat(run.operations().stream().flatMap(operation -> operation.sessions().stream()))
                 .isNotEmpty()
                 .allMatch(session -> session.started().toSeconds() >= 60);
+    }
+
+    /** Without the barrier, n1 and n2 would still form a quorum, while the other side writes to a new replica. */
+    @ParameterizedTest
+    @CsvSource({"bootstrap, n7, auto_bootstrap: false", "assassinate, n1, by: n5"})
+    void aChangeWithoutStreamingWaitsForFormerReplicasThatAreCutOff(String operation, String node, String option) {
+        var run = run(3, """
+                workload: { rate: 40/s, keys: { count: 60 }, consistency: QUORUM, routing: random, for: 70s }
+                timeline:
+                  - { at: 25s, do: %1$s, node: %2$s, %3$s }
+                  - { at: 1s, fault: partition, between: [[n1, n2], [n3, n4, n5, n6%4$s]], for: 60s }
+                expect: [{ operation: %1$s %2$s, outcome: refused }, { metric: clients.stale_reads, max: 0 }]
+                """.formatted(operation, node, option, node.equals("n7") ? ", n7" : ""));
+
+        assertThat(run.reason()).isEmpty();
     }
 
     @Test

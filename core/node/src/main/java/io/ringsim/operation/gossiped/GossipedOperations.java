@@ -56,6 +56,9 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
 
     @Override
     public Behavior<Command> join(Join request, RingKnowledge knowledge) {
+        if (operation.isJoining()) {
+            return steps.refuse(Operation.Cause.WRONG_STATE, request.node() + " is already joining");
+        }
         BiFunction<RingKnowledge, List<Token>, Behavior<Command>> announce =
                 (later, tokens) -> steps.completeJoin(tokens, new Completed(List.of()), Join.DONE);
         Next chooseTokens =

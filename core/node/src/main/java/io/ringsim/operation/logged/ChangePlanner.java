@@ -1,5 +1,6 @@
 package io.ringsim.operation.logged;
 
+import io.ringsim.operation.OperationKind;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
@@ -84,6 +85,10 @@ record ChangePlanner(OperationSettings settings, Request request) {
         return new RangeMovement(movement.node(), List.copyOf(transfers), movement.missing(), movement.warnings());
     }
 
+    boolean skipsStreaming() {
+        return request.kind().has(OperationKind.Effect.SKIPS_STREAMING);
+    }
+
     /** Returns whether each range is streamed from the replica that loses it. */
     private boolean isStrict() {
         return request.deadNode().isEmpty() && (settings.consistentRangeMovement() || request instanceof Decommission);
@@ -117,6 +122,13 @@ record ChangePlanner(OperationSettings settings, Request request) {
 
     /** Returns the barrier of the change on the ring for which it was planned. */
     ProgressBarrier barrier(TokenRing before, RingKnowledge knowledge) {
+        if (skipsStreaming()) {
+            return ProgressBarrier.ofDisplaced(
+                    before,
+                    request.ringAfter(before),
+                    knowledge.keyspaces(),
+                    node -> request.deadNode().equals(Optional.of(node)));
+        }
         return isStrict()
                 ? ProgressBarrier.of(before, request.ringAfter(before), knowledge.keyspaces())
                 : liveReplicasBarrier(before, knowledge);

@@ -1,5 +1,7 @@
 package io.ringsim.operation.logged;
 
+import io.ringsim.metadata.RingFormat;
+import io.ringsim.operation.Join;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
@@ -71,7 +73,7 @@ import java.util.function.Predicate;
  * it was planned. If another change finishes first, this change returns to planning, and streams the ranges whose replicas have
  * changed. Until its last entry is chosen, a change can be undone by {@link #aborting}.
  *
- * <p>{@link #joinAtOnce} and {@link #removeAtOnce} stream no data, so they change the ring with a single entry.
+ * <p>A join without a bootstrap and an assassination skip the streams: see {@link #runWithoutStreaming}.
  */
 public final class LoggedChange {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
@@ -200,6 +202,13 @@ public final class LoggedChange {
                 /* schema= */ "",
                 /* load= */ 0);
         return announce.applyTo(blank, /* version= */ 0);
+    }
+
+    /** Returns the state that the log records for the dead node while this node removes it. */
+    Endpoint removing(RingKnowledge knowledge, int generation) {
+        var normal = new Announce(Status.NORMAL, knowledge.view().ring().tokensOf(node), List.of());
+        return endpointFor(knowledge.view().location(node), normal)
+                .removedBy(generation, Status.REMOVING, operation.node());
     }
 
     /**
@@ -432,7 +441,59 @@ public final class LoggedChange {
         return propose(new Proposal(abort, later -> !isStarted(later), end, end, /* isFirst= */ false), knowledge);
     }
 
-    // Changes that consist of a single entry
+    // Changes that stream nothing
+
+    /**
+     * Takes a change through its entries without streaming. The barrier still keeps the former replicas from serving reads
+     * that miss later writes. A change that displaces no replica takes a single entry.
+     *
+     * @param pending the node's state during the change
+     * @param atOnce the step that proposes the single entry
+     */
+    Behavior<Command> runWithoutStreaming(
+            RingKnowledge knowledge, Endpoint pending, Next atOnce, Next revalidate, Next next) {
+        var barrier = planner.barrier(knowledge.view().ring(), knowledge);
+        if (barrier.groups().isEmpty()) {
+            return atOnce.apply(knowledge);
+        }
+        Next start = later -> {
+            if (request instanceof Join) {
+                steps.persistJoining(pending.tokens());
+            }
+            return isStarted(later)
+                    ? switchingUnstreamed(later, next)
+                    : preparing(later, pending, revalidate, started -> switchingUnstreamed(started, next));
+        };
+        return steps.await(
+                latest -> findDown(barrier, latest).isEmpty(),
+                MARK_UP_TIMEOUT,
+                knowledge,
+                later -> later.topologyEpoch() == knowledge.topologyEpoch() ? start.apply(later) : revalidate.apply(later),
+                later -> steps.refuse(refusalFor(findDown(barrier, later))));
+    }
+
+    private List<NodeId> findDown(ProgressBarrier barrier, RingKnowledge knowledge) {
+        var alive = knowledge.alive(operation.node());
+        return barrier.waitingFor(alive, alive).stream()
+                .filter(down -> !down.equals(node))
+                .toList();
+    }
+
+    private Refusal refusalFor(List<NodeId> down) {
+        var remedy = request instanceof Join ? "remove them" : "force the removal of " + node;
+        var reason = down + " are down. If they are only cut off, they would serve stale rows after the change."
+                + " Start them, or " + remedy;
+        return new Refusal(Refusal.Kind.NODE_DOWN, reason, down);
+    }
+
+    private Behavior<Command> switchingUnstreamed(RingKnowledge knowledge, Next next) {
+        if (isStarted(knowledge)) {
+            return switching(knowledge, new Round(knowledge, later -> switchingUnstreamed(later, next), next));
+        }
+        return isInEffect(knowledge)
+                ? next.apply(knowledge)
+                : fail(abortedIn(knowledge.topology().orElseThrow(), node));
+    }
 
     /** Makes the node a member without streaming. */
     Behavior<Command> joinAtOnce(RingKnowledge knowledge, Endpoint state, Next revalidate, Next next) {
@@ -472,10 +533,12 @@ public final class LoggedChange {
 
     private ClusterMetadata withSwitch(ClusterMetadata entry) {
         var placement = entry.topology().placementOf(node).orElseThrow();
+        // A host of format 1 would drop the flag, and so disagree with the others about the entry.
+        boolean skipsStreaming = planner.skipsStreaming() && entry.format().agreed() > RingFormat.FIRST;
         return placement.isSwitching()
                 ? entry
                 : entry.with(entry.topology()
-                        .with(new NodePlacement(placement.state(), placement.incarnation(), /* isSwitching= */ true)));
+                        .with(new NodePlacement(placement.state(), placement.incarnation(), /* isSwitching= */ true, skipsStreaming)));
     }
 
     /**
@@ -591,9 +654,9 @@ public final class LoggedChange {
         return streams.onCompleted().apply(new Completed(sessions, missing));
     }
 
-    /** Fails the operation. A move cannot be resumed, so it is undone. */
+    /** Fails the operation. A move and a join without streaming cannot be resumed, so they are undone. */
     private Behavior<Command> failOrUndo(RingKnowledge knowledge, Failure why) {
-        return request instanceof Move ? aborting(knowledge, why) : fail(why);
+        return request instanceof Move || request instanceof Join ? aborting(knowledge, why) : fail(why);
     }
 
     private Behavior<Command> fail(Failure why) {

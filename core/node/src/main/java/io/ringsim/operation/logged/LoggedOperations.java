@@ -64,12 +64,16 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
         if (plan instanceof Refusal refusal) {
             return steps.refuse(refusal);
         }
-        var change = newChange(bootstrap);
-        return change.joinAtOnce(
+        var change = newChange(new Join(request.node(), request.location(), tokens));
+        Next revalidate = later -> steps.checkForCollision(later, checked -> recordJoin(request, checked));
+        Next complete = later -> steps.complete(new Completed(List.of()), Join.DONE);
+        var member = change.endpointFor(request.location(), new Announce(Status.NORMAL, tokens, List.of()));
+        return change.runWithoutStreaming(
                 knowledge,
-                change.endpointFor(request.location(), new Announce(Status.NORMAL, tokens, List.of())),
-                later -> steps.checkForCollision(later, checked -> recordJoin(request, checked)),
-                later -> steps.complete(new Completed(List.of()), Join.DONE));
+                change.endpointFor(request.location(), new Announce(Status.BOOT, tokens, List.of())),
+                later -> change.joinAtOnce(later, member, revalidate, complete),
+                revalidate,
+                complete);
     }
 
     @Override
@@ -167,7 +171,13 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
 
     @Override
     public Behavior<Command> evict(Request request, RingKnowledge knowledge, Next revalidate, Next next) {
-        return newChange(request).removeAtOnce(knowledge, revalidate, next);
+        var change = newChange(request);
+        return change.runWithoutStreaming(
+                knowledge,
+                change.removing(knowledge, knowledge.view().generation(request.node())),
+                later -> change.removeAtOnce(later, revalidate, next),
+                revalidate,
+                next);
     }
 
     /** Rejects the operation unless a majority of the voters responds. */

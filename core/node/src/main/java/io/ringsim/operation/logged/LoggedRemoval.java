@@ -92,12 +92,9 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         if (change.isStarted(knowledge)) {
             return planning(knowledge, progress, List.of());
         }
-        var dead = request.node();
-        var normal = new Announce(Status.NORMAL, knowledge.view().ring().tokensOf(dead), List.of());
         return change.preparing(
                 knowledge,
-                change.endpointFor(knowledge.view().location(dead), normal)
-                        .removedBy(generation, Status.REMOVING, self),
+                change.removing(knowledge, generation),
                 later -> start(later, generation, progress),
                 started -> planning(started, progress, List.of()));
     }

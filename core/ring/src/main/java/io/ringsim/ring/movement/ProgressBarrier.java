@@ -64,6 +64,28 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
         return new ProgressBarrier(new TreeSet<>(), ifUp, groups);
     }
 
+    /**
+     * Returns the barrier of a change that streams nothing. In each range that passes from one replica to another, it waits
+     * for the replica that loses the range, and for enough old replicas to intersect every quorum.
+     *
+     * @param isDead tests whether a node is known never to confirm
+     */
+    public static ProgressBarrier ofDisplaced(
+            TokenRing before, TokenRing after, List<Keyspace> keyspaces, Predicate<NodeId> isDead) {
+        var required = new TreeSet<NodeId>();
+        var groups = new LinkedHashSet<Group>();
+        for (var keyspace : keyspaces) {
+            for (var change : ReplicaChange.between(before, after, keyspace.replication())) {
+                boolean isDisplacement = !change.losing().isEmpty() && !change.gaining().isEmpty();
+                if (isDisplacement && !change.before().stream().allMatch(isDead)) {
+                    change.losing().stream().filter(isDead.negate()).forEach(required::add);
+                    groups.add(new Group(new TreeSet<>(change.before()), change.losing()));
+                }
+            }
+        }
+        return new ProgressBarrier(required, new TreeSet<>(), groups);
+    }
+
     /** Returns the barrier that only one node must confirm. */
     public static ProgressBarrier ofNode(NodeId node) {
         return new ProgressBarrier(new TreeSet<>(List.of(node)), new TreeSet<>(), new LinkedHashSet<>());

@@ -394,7 +394,7 @@ public final class OperationGenerator {
 
     /** Adds a removal or an assassination of a dead node. Some removals are forced after the ring delay. */
     private void addEviction(OperationKind kind, Duration at, NodeId dead) {
-        if (kind == REMOVE && mayLackSources(dead)) {
+        if (mayLackSources(dead)) {
             addForProcess(at, dead, OperatorAction.ForceRemoval::new);
             return;
         }
