@@ -197,7 +197,8 @@ class OptionsAndGuardrailsTest {
         var replication = " KEYSPACE wide WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': ";
         assertThat(warnings("CREATE" + replication + "2}")).isEmpty();
         assertThat(warnings("ALTER" + replication + "3}"))
-                .contains("number of nodes 2 for datacenter datacenter1", "run a full (-full) repair");
+                .contains("number of nodes 2 for datacenter datacenter1")
+                .doesNotContain("repair");
     }
 
     @Test
