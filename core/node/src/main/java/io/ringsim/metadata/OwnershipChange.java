@@ -43,8 +43,8 @@ public record OwnershipChange(
             if (placement.status() == Status.NORMAL && !oldPlacements.contains(placement)) {
                 nodes.add(placement.node());
                 states.add(placement.state());
-                hasUnstreamedArrival |=
-                        before.topology().placementOf(placement.node()).stream().allMatch(RingTopology.NodePlacement::skipsStreaming);
+                hasUnstreamedArrival |= before.topology().placementOf(placement.node()).stream()
+                        .allMatch(RingTopology.NodePlacement::skipsStreaming);
             }
         }
         for (var placement : before.topology().placements()) {

@@ -44,8 +44,11 @@ public record ReplicationChange(
     /**
      * Returns an entry with the requested schema, except that each keyspace with tables keeps its strategy. The entry
      * starts, continues or takes back the change of that keyspace instead.
+     *
+     * @param sizeOnly the keyspaces that have tables which the schema does not list
      */
-    public static ClusterMetadata request(ClusterMetadata entry, Schema requested, NodeId proposer) {
+    public static ClusterMetadata request(
+            ClusterMetadata entry, Schema requested, List<String> sizeOnly, NodeId proposer) {
         var driver = entry.topology().replicationChanges().stream()
                 .map(ReplicationChange::driver)
                 .findFirst()
@@ -56,7 +59,7 @@ public record ReplicationChange(
             var target = definition.requested();
             var current = entry.schema()
                     .keyspace(target.name())
-                    .filter(any -> !requested.tables(target.name()).isEmpty())
+                    .filter(any -> !requested.tables(target.name()).isEmpty() || sizeOnly.contains(target.name()))
                     .map(KeyspaceDefinition::keyspace)
                     .orElse(target);
             if (!current.equals(target)) {

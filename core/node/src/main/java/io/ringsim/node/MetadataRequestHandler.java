@@ -114,7 +114,7 @@ final class MetadataRequestHandler {
     private ClusterMetadata apply(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
         var schema = request.change().apply(entry.schema());
         return setup.settings().operations().topologyProtocol() == TopologyProtocol.LOG
-                ? ReplicationChange.request(entry, schema, self)
+                ? ReplicationChange.request(entry, schema, setup.settings().sizeOnlyKeyspaces(), self)
                 : entry.with(schema);
     }
 

@@ -22,6 +22,7 @@ import org.immutables.value.Value;
  * @param emptyView the empty ring view; nodes that start from the same instance share the equal views derived from it
  * @param keyspaces the configured keyspaces
  * @param tables the configured tables of those keyspaces
+ * @param sizeOnlyKeyspaces the keyspaces of a simulation that have size-only tables, which the schema does not list
  * @param requests the coordinator's settings, including request timeouts
  * @param loadBroadcastDelay the delay before the first load broadcast (Cassandra: 2 s)
  * @param loadBroadcastPeriod the interval between later broadcasts (Cassandra: 60 s)
@@ -37,6 +38,7 @@ public record NodeSettings(
         RingView emptyView,
         List<Keyspace> keyspaces,
         List<TableMetadata> tables,
+        List<String> sizeOnlyKeyspaces,
         OperationSettings operations,
         CoordinatorSettings requests,
         Duration loadBroadcastDelay,
@@ -47,6 +49,7 @@ public record NodeSettings(
     public NodeSettings {
         keyspaces = List.copyOf(keyspaces);
         tables = List.copyOf(tables);
+        sizeOnlyKeyspaces = List.copyOf(sizeOnlyKeyspaces);
     }
 
     public static NodeSettings defaults(NodeId node, Location location, RingView emptyView, List<Keyspace> keyspaces) {
@@ -55,6 +58,7 @@ public record NodeSettings(
                 location,
                 emptyView,
                 keyspaces,
+                List.of(),
                 List.of(),
                 OperationSettings.defaults(),
                 CoordinatorSettings.defaults(),

@@ -74,7 +74,8 @@ record RangeSources(
         boolean isHandedOver = !replicasAfterMoves.containsAll(survivingSources);
         boolean hasLiveSource = survivingSources.stream().anyMatch(isUp);
         boolean wasAlreadyReplica = isReplica(oldView, oldKeyspace, token);
-        boolean hasStreamed = isHandedOver ? wasAlreadyReplica : hasLiveSource && wasSwitching(oldStrategy, token, any -> true);
+        boolean hasStreamed =
+                isHandedOver ? wasAlreadyReplica : hasLiveSource && wasSwitching(oldStrategy, token, any -> true);
         boolean isUnstreamed = wasSwitching(oldStrategy, token, RingTopology.NodePlacement::skipsStreaming);
         boolean hasReceived = receivers.contains(self) && hasStreamed && !isUnstreamed;
         if (hasReceived || isFilledByAlter(oldKeyspace, token) || !isReplica(view, keyspace, token)) {
@@ -149,7 +150,8 @@ record RangeSources(
      * Returns whether the change that gives the token to this node had switched at the earlier entry, and passes a
      * test. A change that displaces no replica may complete without that step.
      */
-    private boolean wasSwitching(ReplicationStrategy strategy, Token token, Predicate<RingTopology.NodePlacement> test) {
+    private boolean wasSwitching(
+            ReplicationStrategy strategy, Token token, Predicate<RingTopology.NodePlacement> test) {
         return before.topology().placements().stream()
                 .filter(test.and(RingTopology.NodePlacement::isSwitching))
                 .flatMap(change -> Stream.ofNullable(oldView.futureRings().get(change.node())))

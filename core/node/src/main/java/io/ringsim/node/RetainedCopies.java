@@ -24,7 +24,7 @@ final class RetainedCopies {
      * Records two kinds of ranges whose copy must not be set aside if the node gains them soon.
      *
      * <ul>
-     *   <li>Ranges that the node loses without streaming, through a change of replication or a join without a bootstrap.
+     *   <li>Ranges that the node loses through a change of replication or a join without a bootstrap.
      *       An operator who undoes that change must get the data back. That is safe, because the other replicas keep
      *       their tombstones until a repair that begins {@code gc_grace_seconds} after such a change.
      *   <li>Orphaned ranges, whose replicas have all been lost, so that their new replicas start without data.

@@ -68,7 +68,7 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
         return preconditions.rejectIfCannotJoin(
-                        location, "This node is already a member of the token ring; join aborted.");
+                location, "This node is already a member of the token ring; join aborted.");
     }
 
     @Override

@@ -224,7 +224,6 @@ public enum StatusPage {
         return "/" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns one line for each problem of this host's nodes. */
     private static List<String> replicationChanges(LiveRing ring) {
         return ring.from().stream()
                 .flatMap(state -> state.knowledge().replicationChanges().stream())
@@ -232,6 +231,7 @@ public enum StatusPage {
                 .toList();
     }
 
+    /** Returns one line for each problem of this host's nodes. */
     private static List<String> problems(LiveRing ring) {
         return ring.host().nodes().stream()
                 .flatMap(node -> node.problemDescription().stream())

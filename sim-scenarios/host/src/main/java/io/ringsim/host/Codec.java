@@ -152,15 +152,19 @@ public final class Codec<T> {
     /** Decodes a value that may later be passed to {@link Table#replace}, and records its bytes if its type may lack {@code equals}. */
     Optional<T> decodeValue(ActorSystem<?> system, CqlValue cell) {
         var decoded = decode(system, cell);
-        decoded.filter(value -> !(value instanceof String || value instanceof Long || value instanceof byte[]))
+        decoded.filter(value -> !isPlain(value))
                 .ifPresent(value -> DecodedValues.add(
                         value, ((CqlValue.Scalar) cell).bytes().toArray()));
         return decoded;
     }
 
+    private static boolean isPlain(Object value) {
+        return value instanceof String || value instanceof Long || value instanceof byte[];
+    }
+
     /**
      * Returns whether a stored cell holds the expected value, although its bytes differ from the encoding of that value.
-     * The application's {@code equals} decides only where bytes cannot, because it may compare nothing but an id.
+     * The application's {@code equals} never decides, because it may compare nothing but an id.
      */
     boolean isSameValue(ActorSystem<?> system, CqlValue.Scalar stored, T expected, CqlValue encodedExpected) {
         T current = decode(system, stored).orElseThrow();
@@ -173,7 +177,7 @@ public final class Codec<T> {
         boolean variesPerCall =
                 !currentNow.equals(encode(system, decode(system, stored).orElseThrow()));
         boolean isRepeatable = !variesPerCall && wantedNow.equals(encodedExpected);
-        return (variesPerCall && Objects.deepEquals(current, wanted))
+        return (isPlain(current) && Objects.deepEquals(current, wanted))
                 || (!isRepeatable
                         && DecodedValues.wasDecodedFrom(expected, stored.bytes().toArray()));
     }

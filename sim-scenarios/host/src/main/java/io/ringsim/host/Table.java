@@ -150,7 +150,7 @@ public final class Table<K, V> {
      *
      * <p>A value that {@link #get} or {@link #scan} has returned, and that was not modified, matches until the key is written again,
      * even if the codec would now encode it differently, as after a migration. Two values also match if the codec now gives them the same bytes.
-     * {@code equals}, or the content of an array, decides only if the codec gives one value other bytes on each call.
+     * So do equal strings, longs and byte arrays. The {@code equals} of other types is not used.
      *
      * @param key the key, not null
      * @param expected the current value, not null

@@ -190,6 +190,18 @@ class TableTest {
     }
 
     @Test
+    void anEqualsByIdDoesNotMatchAStaleValueEvenIfTheEncodingVaries() {
+        var accounts =
+                withHeader(new AtomicLong()::incrementAndGet, Account::balance, balance -> new Account('a', balance));
+        members.await(orders.put("key", "0:10"));
+        var stale = members.await(accounts.get("key")).orElseThrow();
+        members.await(orders.put("key", "0:20"));
+
+        assertThat(members.await(accounts.replace("key", stale, new Account('a', "11"))))
+                .isFalse();
+    }
+
+    @Test
     void onlyOneOfSeveralConcurrentReplacementsOfAnOldEncodingSucceeds() {
         var notes = notes(() -> 2);
         members.await(orders.put("key", "1:tea"));

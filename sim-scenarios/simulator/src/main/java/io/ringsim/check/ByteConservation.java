@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  *
  * <p>The ring is split at the initial and the current tokens, so that each range has one set of replicas in both rings. If a
  * node stores any initial data in such a range, the size must match that on the initial replicas, and the node must have at most
- * one copy per stream source. {@link RingInvariants#replicasHoldTheirRanges} finds the ranges that are missing altogether.
+ * one copy per stream source, besides its own. {@link RingInvariants#replicasHoldTheirRanges} finds the ranges that are missing altogether.
  */
 final class ByteConservation {
     /** The relative error of sizes in floating point. */
@@ -155,7 +155,10 @@ final class ByteConservation {
             boolean isTooSmall =
                     exceeds(Collections.min(initialSizes), distinctBytes) && !isPartlyCleaned.test(range.right());
             boolean isTooLarge = exceeds(distinctBytes, Collections.max(initialSizes));
-            boolean hasTooManyCopies = exceeds(storedBytes, distinctBytes * Math.max(1, sources.size()));
+            // A replica that stays gets the copies of those that a lower factor drops.
+            var initialReplicas = stored.keyspace().replication().replicas(initialRing, range.right());
+            int copies = sources.size() + (initialReplicas.contains(stored.node()) ? 1 : 0);
+            boolean hasTooManyCopies = exceeds(storedBytes, distinctBytes * Math.max(1, copies));
             if (isTooSmall || isTooLarge || hasTooManyCopies) {
                 return Optional.of(wrongSize(stored, range, storedBytes, initialSizes, sources));
             }

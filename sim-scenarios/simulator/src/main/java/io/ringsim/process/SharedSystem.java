@@ -166,6 +166,10 @@ final class SharedSystem implements Deployment, Subsystems {
     private NodeSettings settingsOf(NodeId node, Location location) {
         return NodeSettings.defaults(node, location, emptyView, ring.design().keyspaces())
                 .withTables(ring.design().rowMetadata())
+                .withSizeOnlyKeyspaces(ring.design().tables().stream()
+                        .map(table -> table.id().keyspace())
+                        .distinct()
+                        .toList())
                 .withOperations(settings.operations())
                 .withRequests(settings.requests());
     }

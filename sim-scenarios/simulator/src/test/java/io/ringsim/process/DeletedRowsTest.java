@@ -24,10 +24,11 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Alter;
-import io.ringsim.operation.Assassinate;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.FlushMemtables;
-import io.ringsim.operation.Join;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
@@ -36,7 +37,6 @@ import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.schema.TableDefinition;
 import io.ringsim.setup.RingSettings;
-import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.Io;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ class DeletedRowsTest {
     private final RunningRing ring = Rings.of(4)
             .tokens(1)
             .gcGrace(GC_GRACE)
-            .settings(RingSettings.defaults().with(SyncMode.batch()))
+            .settings(RingSettings.defaults().with(OperationSettings.defaults().withConsistentRangeMovement(false)))
             .start();
     private final List<RunningNode> byPosition = new SimpleStrategy(4)
             .replicas(ring.nodeStates().get(0).knowledge().view().ring(), KEY.token()).stream()
@@ -106,6 +106,13 @@ class DeletedRowsTest {
 
     private void alter(int factor) {
         complete(first, Alter.of(first.id().value(), factor));
+    }
+
+    /** Starts a change of replication that cannot finish, because a new replica is down. */
+    private void beginAlter(int factor) {
+        var operation = first.operate(Alter.of(first.id().value(), factor));
+        ring.runUntil(operation::isDone, Duration.ofMinutes(5));
+        assertThat(operation.outcome().orElseThrow().cause()).isEqualTo(Operation.Cause.NODE_DOWN);
     }
 
     /** Flushes and compacts a node, and returns whether it still has the tombstone. */
@@ -249,16 +256,21 @@ class DeletedRowsTest {
     }
 
     @Test
-    void aNodeThatWasDownWhileTwoChangesOfReplicationTookAndReturnedARangeSetsItsCopyAside() {
+    void aNodeThatWasDownWhileItsPendingRangeWasTakenBackAndReturnedSetsItsCopyAside() {
+        insert();
+        alter(2);
+        other.crash();
+        ring.runFor(Duration.ofSeconds(30));
+        beginAlter(3);
         insert();
         third.crash();
-        ring.runFor(Duration.ofSeconds(30));
+        restart(other);
         alter(2);
         delete(ALL);
         ring.runFor(BEYOND_GC_GRACE);
         complete(first, repair().withPrimaryRange());
         assertThat(keepsTombstone(first)).isFalse();
-        alter(3);
+        beginAlter(3);
 
         restart(third);
 
@@ -271,7 +283,7 @@ class DeletedRowsTest {
         third.crash();
         ring.runFor(Duration.ofSeconds(30));
         var joiner = ring.add(new NodeId("n5"), first.location(), List.of(KEY.token()));
-        complete(joiner, Join.of("n5", first.location(), joiner.tokens()));
+        complete(joiner, new Bootstrap(joiner.id(), first.location(), joiner.tokens()));
         ring.runFor(Duration.ofSeconds(10));
         delete(ALL);
         ring.runFor(BEYOND_GC_GRACE);
@@ -279,7 +291,7 @@ class DeletedRowsTest {
         assertThat(keepsTombstone(first)).isFalse();
         joiner.crash();
         ring.runFor(Duration.ofMinutes(1));
-        complete(first, Assassinate.of("n5"));
+        complete(first, RemoveNode.of("n5").withForce());
 
         restart(third);
 
@@ -294,7 +306,7 @@ class DeletedRowsTest {
         purgeOn(first, second);
         third.crash();
         ring.runFor(Duration.ofSeconds(30));
-        alter(3);
+        beginAlter(3);
         alter(2);
         third.restart();
         ring.runUntil(third::isServing, Duration.ofSeconds(9));

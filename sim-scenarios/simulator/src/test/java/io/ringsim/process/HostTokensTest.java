@@ -20,7 +20,7 @@ class HostTokensTest {
         try (var hosts = DrivenHosts.of(SimulationSettings.defaults().seed(1).strict(true), 5, number ->
                 """
                 ringsim.host {
-                  name = host%1$d, listen-address = "10.0.0.%1$d", nodes = %2$d, ring-delay = 4s
+                  name = host%1$d, listen-address = "10.0.0.%1$d", nodes = %2$d, rack = r1, ring-delay = 4s
                   seeds = ["10.0.0.1:25520", "10.0.0.2:25520"]
                 }
                 """.formatted(number, number <= 2 ? 3 : 1))) {

@@ -69,11 +69,11 @@ class RepairRingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void newReplicasGetTheirDataByRepairsAfterTheReplicationWasAltered(boolean isOfRows) {
+    void withGossipNewReplicasGetTheirDataByRepairsAfterAnAlter(boolean isOfRows) {
         var builder = Rings.of(4)
                 .replicating(2)
                 .seed(3)
-                .settings(RingSettings.defaults().with(OPERATIONS));
+                .settings(RingSettings.defaults().with(OPERATIONS.withTopologyByGossip()));
         try (var ring = (isOfRows ? builder.rows(600, 100) : builder.data(10L << 20, 2)).start()) {
             alter(ring, 3);
             assertThat(RingInvariants.replicasHoldTheirRanges(ring).messages()).isNotEmpty();

@@ -7,6 +7,7 @@ import io.ringsim.check.client.CheckedClients;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Replace;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingSettings;
@@ -130,7 +131,7 @@ class ReplaceRingTest {
             var away = ring.node("n5");
             away.crash();
             ring.runFor(Duration.ofMinutes(1));
-            var replacing = node.replace(dead.id().value());
+            var replacing = node.operate(new Replace(node.id(), dead.id(), node.location()).withForce());
             ring.runUntil(replacing::isDone, HOURS);
             assertThat(replacing.outcome()).get().isInstanceOf(Operation.Completed.class);
 

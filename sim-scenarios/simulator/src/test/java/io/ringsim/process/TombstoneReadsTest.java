@@ -51,7 +51,7 @@ class TombstoneReadsTest {
             new Query("SELECT v FROM ks.q WHERE v = 300", "300"),
             new Query("SELECT count(*) FROM ks.q WHERE p = 1", "2"),
             new Query("SELECT v FROM ks.q", "150", "300"),
-            new Query("SELECT s FROM ks.q WHERE p = 1 AND c > '1151' ORDER BY c DESC LIMIT 1", "7"),
+            new Query("SELECT s, v FROM ks.q WHERE p = 1 AND c > '1151' ORDER BY c DESC LIMIT 1", "7"),
             new Query("SELECT v FROM ks.q WHERE c > '1151' ALLOW FILTERING", "300"),
             new Query("SELECT DISTINCT s FROM ks.q", "7"));
 

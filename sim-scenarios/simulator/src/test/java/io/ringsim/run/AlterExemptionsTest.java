@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AlterExemptionsTest {
     private static final String RING = """
         ringsim: 1
+        profile: "%s"
         ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
         keyspaces:
           shop: { replication: { class: SimpleStrategy, replication_factor: %d }, tables: { t: { rows: 2, row: 20B } } }
@@ -56,7 +57,12 @@ class AlterExemptionsTest {
     }
 
     private static void after(int factor, String steps, Consumer<Judge> assertions) {
-        var text = RING.formatted(factor) + steps + "  - { at: 70s, do: repair, node: all, primary_range: true }\n";
+        after("5.0", factor, steps, assertions);
+    }
+
+    private static void after(String profile, int factor, String steps, Consumer<Judge> assertions) {
+        var text = RING.formatted(profile, factor) + steps
+                + "  - { at: 70s, do: repair, node: all, primary_range: true }\n";
         var scenario = ScenarioReader.read(Source.of("s.yaml", text), Path.of("."), List.of(), new Problems());
         try (var run = new RingRun(scenario, 1, RunListener.SILENT, UnaryOperator.identity())) {
             assertThat(run.run().reason()).isEmpty();
@@ -100,6 +106,16 @@ class AlterExemptionsTest {
                             .isPresent())
                     .isEqualTo(isExcused);
             assertThat(judge.mayMissIncrements(1, 1).isPresent()).isEqualTo(isExcused);
+        });
+    }
+
+    @Test
+    void anAlterThatStreamsExcusesNothingAtQuorum() {
+        after("ringsim", 3, ALTER.formatted(5, 1) + ALTER.formatted(15, 4), judge -> {
+            assertThat(judge.mayMissWriteAt(1, ConsistencyLevel.QUORUM)).isEmpty();
+            assertThat(judge.mayMissIncrements(1, 1)).isEmpty();
+            assertThat(judge.rules().excuseNonLinearizable(judge.partition(), Duration.ZERO))
+                    .isEmpty();
         });
     }
 

@@ -39,18 +39,20 @@ class AlteredClientsTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2 | 3 | QUORUM                      | false
-            3 | 2 | QUORUM                      | false
-            2 | 3 | { write: ALL, read: ONE }   | true
+            5.0     | 2 | 3 | QUORUM                      | false
+            5.0     | 3 | 2 | QUORUM                      | false
+            5.0     | 2 | 3 | { write: ALL, read: ONE }   | true
+            ringsim | 2 | 3 | { write: ALL, read: ONE }   | false
             """)
     void aReadMayMissAWriteOnlyIfAnAlterLeavesThemNoCommonReplica(
-            int before, int after, String levels, boolean mayMiss) {
+            String profile, int before, int after, String levels, boolean mayMiss) {
         var scenario = scenario(before, """
+            profile: "%s"
             workload: { consistency: %s, mix: { writes: 30%%, adds: 20%%, queues: 20%% }, keys: { count: 30 }, routing: random, for: 15s }
             timeline:
               - { at: 5s, do: alter, node: n1, replication_factor: %d }
               - { at: 10s, do: repair, node: all, primary_range: true }
-            """.formatted(levels, after));
+            """.formatted(profile, levels, after));
 
         var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
 

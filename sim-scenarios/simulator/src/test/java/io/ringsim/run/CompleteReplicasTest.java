@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.file.ScenarioReader;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No change of the ring or of the replication makes a replica serve a range that it does not have completely. */
@@ -108,6 +108,22 @@ class CompleteReplicasTest {
                   - { at: 1s, fault: partition, between: [[n1, n2], [n3, n4, n5, n6%4$s]], for: 60s }
                 expect: [{ operation: %1$s %2$s, outcome: refused }, { metric: clients.stale_reads, max: 0 }]
                 """.formatted(operation, node, option, node.equals("n7") ? ", n7" : ""));
+
+        assertThat(run.reason()).isEmpty();
+    }
+
+    /** A range read never speculates, so without the mark it would wait for its timeout. */
+    @Test
+    void aReadAsksAnotherReplicaAsSoonAsOneIsMarkedDown() {
+        var run = run("""
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+                keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 5, row: 10B } } } }
+                model: { range_request_timeout: 1m }
+                workload: { rate: 2/s, mix: { scans: 100% }, keys: { count: 5 }, consistency: QUORUM, coordinators: [n1], for: 5s }
+                timeline: [{ at: 1s, fault: crash, node: n2 }]
+                expect: [{ metric: clients.failed, max: 0 }, { metric: clients.max, min: 2s, max: 30s }]
+                """);
 
         assertThat(run.reason()).isEmpty();
     }

@@ -105,12 +105,11 @@ class DataSafetyTest {
     }
 
     @Test
-    void anAlterDoesNotWaitForANodeThatIsDown() {
+    void anAlterWaitsForAReplicaThatIsDownAndNeedsNoRepair() {
         passing(JOINED + """
                   - { at: 10s, fault: crash, node: n3, restart_after: 50s }
                   - { at: 40s, do: alter, node: n1, replication_factor: 2 }
-                  - { at: 80s, do: repair, node: all }
-                expect: [{ operation: alter n1, outcome: completed, within: 3s }]
+                expect: [{ operation: alter n1, outcome: completed, within: 90s }]
                 """);
     }
 

@@ -318,6 +318,7 @@ class MetricsTest {
     @Test
     void allEmptyReplicasOfARangeAreMissing() {
         var result = passed(
+                "profile=\"5.0\"",
                 "keyspaces.app.replication.dc1=1",
                 "timeline=[{ at: 1s, do: alter, node: n1, dc: dc1, replication_factor: 3 },"
                         + " { after: previous, do: repair, node: all, primary_range: true }]");

@@ -21,7 +21,7 @@ class RestoredRangesTest {
         timeline:
           - { at: 10s, fault: crash, node: n1 }
           - { at: 10s, fault: crash, node: n2 }
-          - { at: 1m, do: remove, node: n2, by: n4 }
+          - { at: 1m, do: remove, node: n2, force: true }
         """;
 
     private static final String LATER_REMOVAL = """

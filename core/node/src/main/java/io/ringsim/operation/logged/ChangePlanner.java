@@ -1,9 +1,9 @@
 package io.ringsim.operation.logged;
 
-import io.ringsim.operation.OperationKind;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RestoreRequest;

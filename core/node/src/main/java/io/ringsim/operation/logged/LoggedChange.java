@@ -1,16 +1,16 @@
 package io.ringsim.operation.logged;
 
-import io.ringsim.metadata.RingFormat;
-import io.ringsim.operation.Join;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.metadata.RingTopology.Departure;
 import io.ringsim.metadata.RingTopology.NodePlacement;
 import io.ringsim.metadata.Voter;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Failures;
+import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
@@ -444,19 +444,41 @@ public final class LoggedChange {
     // Changes that stream nothing
 
     /**
-     * Takes a change through its entries without streaming. The barrier still keeps the former replicas from serving reads
-     * that miss later writes. A change that displaces no replica takes a single entry.
+     * Makes the node a member without streaming.
      *
-     * @param pending the node's state during the change
-     * @param atOnce the step that proposes the single entry
+     * @param joining the node's state during the change
+     * @param member its state afterwards
      */
-    Behavior<Command> runWithoutStreaming(
-            RingKnowledge knowledge, Endpoint pending, Next atOnce, Next revalidate, Next next) {
+    Behavior<Command> joinWithoutStreaming(
+            RingKnowledge knowledge, Endpoint joining, Endpoint member, Next revalidate, Next next) {
+        Edit join = (entry, self) -> entry.with(entry.topology()
+                        .withArrival(new NodePlacement(member, self.incarnation(), /* isSwitching= */ false)))
+                .withCandidate(self, List.of());
+        return runWithoutStreaming(knowledge, joining, join, revalidate, next);
+    }
+
+    Behavior<Command> removeWithoutStreaming(RingKnowledge knowledge, Next revalidate, Next next) {
+        Edit remove = (entry, self) -> entry.withDeparture(node, Departure.Reason.REMOVED);
+        return runWithoutStreaming(
+                knowledge, removing(knowledge, knowledge.view().generation(node)), remove, revalidate, next);
+    }
+
+    /**
+     * Takes a change through its entries without streaming. The barrier still keeps the former replicas from serving reads
+     * that miss later writes. A change takes a single entry if it displaces no replica, or if hosts of format 1 would take
+     * its switch for the end of its streams.
+     */
+    private Behavior<Command> runWithoutStreaming(
+            RingKnowledge knowledge, Endpoint pending, Edit atOnce, Next revalidate, Next next) {
         var barrier = planner.barrier(knowledge.view().ring(), knowledge);
-        if (barrier.groups().isEmpty()) {
-            return atOnce.apply(knowledge);
-        }
+        Edit edit =
+                (entry, self) -> barrier.groups().isEmpty() || entry.format().agreed() == RingFormat.FIRST
+                        ? atOnce.apply(entry, self)
+                        : entry;
         Next start = later -> {
+            if (later.topologyEpoch() != knowledge.topologyEpoch()) {
+                return revalidate.apply(later);
+            }
             if (request instanceof Join) {
                 steps.persistJoining(pending.tokens());
             }
@@ -464,12 +486,15 @@ public final class LoggedChange {
                     ? switchingUnstreamed(later, next)
                     : preparing(later, pending, revalidate, started -> switchingUnstreamed(started, next));
         };
-        return steps.await(
+        Next fence = later -> steps.await(
                 latest -> findDown(barrier, latest).isEmpty(),
                 MARK_UP_TIMEOUT,
-                knowledge,
-                later -> later.topologyEpoch() == knowledge.topologyEpoch() ? start.apply(later) : revalidate.apply(later),
-                later -> steps.refuse(refusalFor(findDown(barrier, later))));
+                later,
+                start,
+                latest -> steps.refuse(refusalFor(findDown(barrier, latest))));
+        return propose(
+                new Proposal(ifUnchanged(knowledge, edit), this::isInEffect, next, fence, request instanceof Join),
+                knowledge);
     }
 
     private List<NodeId> findDown(ProgressBarrier barrier, RingKnowledge knowledge) {
@@ -495,24 +520,6 @@ public final class LoggedChange {
                 : fail(abortedIn(knowledge.topology().orElseThrow(), node));
     }
 
-    /** Makes the node a member without streaming. */
-    Behavior<Command> joinAtOnce(RingKnowledge knowledge, Endpoint state, Next revalidate, Next next) {
-        Edit join = (entry, self) -> entry.with(entry.topology()
-                        .withArrival(new NodePlacement(state, self.incarnation(), /* isSwitching= */ false)))
-                .withCandidate(self, List.of());
-        return propose(
-                new Proposal(ifUnchanged(knowledge, join), this::isInEffect, next, revalidate, /* isFirst= */ true),
-                knowledge);
-    }
-
-    /** Removes the node without streaming. */
-    Behavior<Command> removeAtOnce(RingKnowledge knowledge, Next revalidate, Next next) {
-        var edit = ifUnchanged(knowledge, (entry, self) -> entry.withDeparture(node, Departure.Reason.REMOVED));
-        return propose(
-                new Proposal(edit, later -> !later.view().knows(node), next, revalidate, /* isFirst= */ false),
-                knowledge);
-    }
-
     // Entries
 
     /** Restricts an edit to the topology against which the request was validated. */
@@ -533,12 +540,14 @@ public final class LoggedChange {
 
     private ClusterMetadata withSwitch(ClusterMetadata entry) {
         var placement = entry.topology().placementOf(node).orElseThrow();
-        // A host of format 1 would drop the flag, and so disagree with the others about the entry.
-        boolean skipsStreaming = planner.skipsStreaming() && entry.format().agreed() > RingFormat.FIRST;
         return placement.isSwitching()
                 ? entry
                 : entry.with(entry.topology()
-                        .with(new NodePlacement(placement.state(), placement.incarnation(), /* isSwitching= */ true, skipsStreaming)));
+                        .with(new NodePlacement(
+                                placement.state(),
+                                placement.incarnation(),
+                                /* isSwitching= */ true,
+                                planner.skipsStreaming())));
     }
 
     /**

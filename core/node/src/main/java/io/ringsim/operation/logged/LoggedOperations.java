@@ -67,11 +67,10 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
         var change = newChange(new Join(request.node(), request.location(), tokens));
         Next revalidate = later -> steps.checkForCollision(later, checked -> recordJoin(request, checked));
         Next complete = later -> steps.complete(new Completed(List.of()), Join.DONE);
-        var member = change.endpointFor(request.location(), new Announce(Status.NORMAL, tokens, List.of()));
-        return change.runWithoutStreaming(
+        return change.joinWithoutStreaming(
                 knowledge,
                 change.endpointFor(request.location(), new Announce(Status.BOOT, tokens, List.of())),
-                later -> change.joinAtOnce(later, member, revalidate, complete),
+                change.endpointFor(request.location(), new Announce(Status.NORMAL, tokens, List.of())),
                 revalidate,
                 complete);
     }
@@ -171,13 +170,7 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
 
     @Override
     public Behavior<Command> evict(Request request, RingKnowledge knowledge, Next revalidate, Next next) {
-        var change = newChange(request);
-        return change.runWithoutStreaming(
-                knowledge,
-                change.removing(knowledge, knowledge.view().generation(request.node())),
-                later -> change.removeAtOnce(later, revalidate, next),
-                revalidate,
-                next);
+        return newChange(request).removeWithoutStreaming(knowledge, revalidate, next);
     }
 
     /** Rejects the operation unless a majority of the voters responds. */

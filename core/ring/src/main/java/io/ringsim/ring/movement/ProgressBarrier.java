@@ -51,17 +51,22 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
             for (var change : ReplicaChange.between(before, after, keyspace.replication())) {
                 ifUp.addAll(change.losing());
                 ifUp.addAll(change.gaining());
-                groups.add(new Group(new TreeSet<>(change.before()), change.losing()));
-                for (var loser : change.losing()) {
-                    var datacenter = before.location(loser).datacenter();
-                    var localReplicas = new TreeSet<>(change.before());
-                    localReplicas.removeIf(
-                            node -> !before.location(node).datacenter().equals(datacenter));
-                    groups.add(new Group(localReplicas, List.of(loser)));
-                }
+                groups.addAll(groupsOf(change, before));
             }
         }
         return new ProgressBarrier(new TreeSet<>(), ifUp, groups);
+    }
+
+    /** Returns the old replicas of a range, and those in the datacenter of each replica that loses it. */
+    private static List<Group> groupsOf(ReplicaChange change, TokenRing ring) {
+        var groups = new ArrayList<>(List.of(new Group(new TreeSet<>(change.before()), change.losing())));
+        for (var loser : change.losing()) {
+            var datacenter = ring.location(loser).datacenter();
+            var localReplicas = new TreeSet<>(change.before());
+            localReplicas.removeIf(node -> !ring.location(node).datacenter().equals(datacenter));
+            groups.add(new Group(localReplicas, List.of(loser)));
+        }
+        return groups;
     }
 
     /**
@@ -76,13 +81,15 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
         var groups = new LinkedHashSet<Group>();
         for (var keyspace : keyspaces) {
             for (var change : ReplicaChange.between(before, after, keyspace.replication())) {
-                boolean isDisplacement = !change.losing().isEmpty() && !change.gaining().isEmpty();
-                if (isDisplacement && !change.before().stream().allMatch(isDead)) {
+                boolean isDisplacement =
+                        !change.losing().isEmpty() && !change.gaining().isEmpty();
+                if (isDisplacement) {
                     change.losing().stream().filter(isDead.negate()).forEach(required::add);
-                    groups.add(new Group(new TreeSet<>(change.before()), change.losing()));
+                    groups.addAll(groupsOf(change, before));
                 }
             }
         }
+        groups.removeIf(group -> group.replicas().stream().allMatch(isDead));
         return new ProgressBarrier(required, new TreeSet<>(), groups);
     }
 

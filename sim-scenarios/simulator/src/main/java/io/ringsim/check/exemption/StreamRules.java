@@ -212,11 +212,14 @@ public record StreamRules(
                         && run.peer().equals(session.peer())
                         && run.started().compareTo(session.failedAt()) <= 0
                         && run.ended().compareTo(session.openedAt()) >= 0);
+        // An alter can have failed while its change continues, so only one operation need still run.
         long earlierCount = operations.stream()
                 .filter(operation -> operation.started().compareTo(session.failedAt()) <= 0)
                 .count();
+        boolean isOverlapped =
+                earlierCount > 1 && !operationsRunningAt(session.failedAt()).isEmpty();
         return Rule.SUPERSEDED_ALTER.when(
-                isOfAlter && session.causes().contains(FailureCause.CANCELLED) && earlierCount > 1,
+                isOfAlter && session.causes().contains(FailureCause.CANCELLED) && isOverlapped,
                 "another operation ended the change of replication, or changed the ring");
     }
 
