@@ -20,10 +20,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 
 /**
@@ -59,9 +57,6 @@ final class IncomingFiles implements Closeable {
     /** The open streams, each with the SSTables that it has sealed so far. */
     private final SortedMap<ReceiveId, List<SSTableReader>> openStreams = new TreeMap<>();
 
-    /** The streams of the repair sessions that have not ended. Any other stream would complete on an unreadable table. */
-    private final Set<ReceiveId> repairStreams = new ConcurrentSkipListSet<>();
-
     /** The receivers of the files that are not sealed yet. */
     private final SortedMap<FileId, ContentReceiver> receivers = new TreeMap<>();
 
@@ -96,10 +91,7 @@ final class IncomingFiles implements Closeable {
     }
 
     /** Opens a stream, unless it is already open. */
-    synchronized void begin(ReceiveId id, boolean isRepair) {
-        if (isRepair) {
-            repairStreams.add(id);
-        }
+    synchronized void begin(ReceiveId id) {
         openStreams.putIfAbsent(id, new ArrayList<>());
     }
 
@@ -161,9 +153,7 @@ final class IncomingFiles implements Closeable {
     private TableStore findAvailableTable(ReceiveId id) throws IOException {
         var table = findTable(id);
         table.availability().check();
-        if (!repairStreams.contains(id)) {
-            table.availability().checkComplete();
-        }
+
         return table;
     }
 
@@ -314,7 +304,7 @@ final class IncomingFiles implements Closeable {
 
     /** Deletes all files of a stream session that are not committed. */
     void abort(String plan, NodeId peer, int session) throws IOException {
-        repairStreams.removeIf(id -> id.belongsTo(plan, peer, session));
+
         var partialFiles = new ArrayList<ContentReceiver>();
         var discarded = new ArrayList<SSTableReader>();
         synchronized (this) {

@@ -60,8 +60,8 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
                 Assertion.SELECTION_HAS_EARLIER_WRITES.require(
                         isFlushed, "writes before %s are unflushed", logEndAtStart);
 
-                List<Selection.Part> parts = table.availability()
-                        .runUnlessDropped(() -> table.select(request.ranges()).parts(), List.of());
+                List<Selection.Part> parts =
+                        table.availability().runUnlessDropped(() -> selectParts(request), List.of());
                 openParts.addAll(parts);
                 for (var part : parts) {
                     files.add(table.availability().runGuarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
@@ -72,6 +72,14 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
             openParts.forEach(part -> part.sstable().release());
             throw failure;
         }
+    }
+
+    private List<Selection.Part> selectParts(TableRanges request) throws IOException {
+        var table = request.table();
+        return (select.repairPeer().isPresent()
+                        ? table.selectForRepair(request.ranges())
+                        : table.select(request.ranges()))
+                .parts();
     }
 
     /** Returns the tables to stream, each with its ranges. */

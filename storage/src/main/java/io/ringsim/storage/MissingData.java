@@ -1,5 +1,6 @@
 package io.ringsim.storage;
 
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.Inventory;
@@ -11,6 +12,8 @@ import java.util.TreeMap;
 
 /** Compares a node's disk with its {@link Inventory}. */
 public final class MissingData {
+    private static final String MISSING = "is missing";
+
     private MissingData() {}
 
     /**
@@ -23,8 +26,8 @@ public final class MissingData {
             var path = entry.getKey();
             boolean isMissing = isTable(path) ? disk.list(path).isEmpty() : !disk.exists(path);
             if (isMissing) {
-                problems.put(path, "is missing");
-            } else if (isTable(path) && TableStore.isOlder(disk, path, entry.getValue())) {
+                problems.put(path, MISSING);
+            } else if (isTable(path) && TableStore.isOlder(disk, path, partitioner, entry.getValue())) {
                 problems.put(path, "is an older copy");
             }
         }
@@ -35,7 +38,14 @@ public final class MissingData {
         // A running node may have freed a segment or dropped a table during the comparison. Read the inventory again,
         // and the schema, so that such paths are not reported.
         problems.keySet().retainAll(Inventory.read(disk).keySet());
-        var schema = new NodeRecordFile(disk, partitioner).read().metadata().schema();
+        var metadata = new NodeRecordFile(disk, partitioner).read().metadata();
+        if (metadata.format() > RingFormat.FIRST) {
+            // The store opens such a table as incomplete everywhere.
+            problems.entrySet()
+                    .removeIf(problem ->
+                            isTable(problem.getKey()) && problem.getValue().equals(MISSING));
+        }
+        var schema = metadata.schema();
         if (schema.isPresent()) {
             problems.keySet().removeIf(path -> isTable(path) && schema.get().isObsolete(TableDirectories.parse(path)));
         }

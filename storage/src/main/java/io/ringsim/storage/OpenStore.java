@@ -195,11 +195,11 @@ final class OpenStore {
     }
 
     private LocalStore.Rows readPartition(LocalStore.Read read) throws IOException {
-        long refetchId = engine.tables().refetchIdFor(read.query());
+        long lossId = engine.tables().lossIdFor(read.query());
         diskTime.beginRead();
         var partition = engine.read(read.query(), read.tracing().forStage(Tracing.Stage.READ));
         diskTime.endRead(partition.dataSize());
-        return new LocalStore.Rows(partition, refetchId);
+        return new LocalStore.Rows(partition, lossId);
     }
 
     private Behavior<LocalStore.Command> onReadRange(LocalStore.ReadRange read) {
@@ -252,6 +252,7 @@ final class OpenStore {
         }
         Probe.VOTE_SYNCED.reachIf(newRecord.metadata().vote().promised().isPresent());
         unsavedRecord = null;
+        engine.tables().maybeAllowSalvage(newRecord);
         return true;
     }
 

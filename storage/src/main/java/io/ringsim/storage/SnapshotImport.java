@@ -54,7 +54,7 @@ record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, I
     /** Copies one chunk, and seals the file after its last chunk. Returns the offset of the next chunk. */
     private long copyChunk(StreamableFile file, ReceiveId id, long offset) throws IOException {
         int length = (int) Math.min(CHUNK_BYTES, file.bytes() - offset);
-        incoming.begin(id, /* isRepair= */ false);
+        incoming.begin(id);
         var chunk =
                 outgoing.source(request.plan(), file.table(), file.sstable()).read(offset, length);
         incoming.write(id, SEQUENCE, offset, chunk);

@@ -17,6 +17,7 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.DiskTime;
+import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
@@ -184,8 +185,10 @@ public final class Storage {
             throws IOException {
         var tables =
                 new ArrayList<>(record.metadata().schema().map(Schema::metadata).orElse(configured));
+        var listed = Inventory.read(disk);
         for (var systemTable : LocalStore.SYSTEM_TABLES) {
-            if (!disk.list(TableDirectories.pathOf(systemTable.id())).isEmpty()) {
+            var path = TableDirectories.pathOf(systemTable.id());
+            if (listed.containsKey(path) || !disk.list(path).isEmpty()) {
                 tables.add(systemTable);
             }
         }
@@ -208,6 +211,7 @@ public final class Storage {
                 setup.writing(),
                 tables -> {
                     record.metadata().committed().ifPresent(tables::setReplication); // before the replay can compact
+                    tables.maybeAllowSalvage(record);
                     startup.onTablesOpened(tables);
                 });
         var schema = record.metadata().schema();

@@ -11,6 +11,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.Recovery;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.table.FlushReason;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -62,7 +64,7 @@ final class StoreMaintenanceHandlers {
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.GetRepairState.class, this::onGetRepairState)
                 .onMessage(Maintenance.RecordRepair.class, this::onRecordRepair)
-                .onMessage(Maintenance.Refetch.class, this::onRefetch)
+                .onMessage(Maintenance.Recover.class, this::onRecover)
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken);
     }
 
@@ -164,14 +166,19 @@ final class StoreMaintenanceHandlers {
     private Behavior<LocalStore.Command> onGetRepairState(Maintenance.GetRepairState request) {
         long now = engine.nowSeconds();
         var gcBefore = new TreeMap<String, Long>();
+        var states = new ArrayList<Recovery.TableState>();
+        boolean salvages = engine.tables().salvage().isAllowed();
         for (var table : engine.tables().inKeyspace(request.ranges().keyspace())) {
+            if (salvages) {
+                states.add(table.fill().state(request.ranges().ranges()));
+            }
             gcBefore.put(
                     table.table().id().uniqueName(),
                     table.purgeBounds().gcBefore(request.ranges().ranges(), now));
         }
         var entry = nodeRecord.get().metadata().committed();
         long topologyEpoch = entry.map(newest -> newest.topology().epoch()).orElse(0L);
-        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, gcBefore));
+        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, gcBefore, salvages, states));
         return Behaviors.same();
     }
 
@@ -190,32 +197,28 @@ final class StoreMaintenanceHandlers {
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onRefetch(Maintenance.Refetch refetch) {
-        Io.Outcome<Long> reply =
-                DiskOutcomes.replyingTo(refetch.replyTo(), any -> corruptTables(), DiskOutcomes::toFailure);
-        var table = refetch.table().flatMap(corrupt -> engine.tables().find(corrupt.id()));
-        if (table.isEmpty()) {
-            reply.succeeded(0L);
-        } else if (refetch.phase() == Maintenance.Refetch.Phase.BEGIN) {
-            table.get().beginRefetch(reply);
+    private Behavior<LocalStore.Command> onRecover(Maintenance.Recover recover) {
+        var reply = replyingWithResult(recover.replyTo());
+        if (recover.step() instanceof Recovery.BeginFill begin) {
+            runFillStep(begin.table(), table -> () -> table.fill().begin(begin), reply);
+        } else if (recover.step() instanceof Recovery.EndFill end) {
+            runFillStep(end.table(), table -> () -> table.fill().end(end), reply);
         } else {
-            table.get().endRefetch(refetch.table().orElseThrow().refetchId(), reply);
+            engine.tables().scrub(((Recovery.Scrub) recover.step()).keyspace(), reply);
         }
         return Behaviors.same();
     }
 
-    private Maintenance.CorruptTables corruptTables() {
-        var corrupt = new ArrayList<Maintenance.CorruptTable>();
-        for (var table : engine.tables().all()) {
-            var id = table.table().id();
-            var availability = table.availability();
-            if (availability.unreadableCause().isPresent()
-                    && !availability.isDropped()
-                    && !LocalStore.isSystemTable(id)) {
-                corrupt.add(new Maintenance.CorruptTable(id, availability.refetchId()));
-            }
-        }
-        return new Maintenance.CorruptTables(corrupt);
+    /** Runs a step on the flush queue. A table that has been dropped has nothing to fill. */
+    private void runFillStep(TableId id, Function<TableStore, Io.Task<Long>> step, Io.Outcome<Long> reply) {
+        engine.tables()
+                .find(id)
+                .ifPresentOrElse(
+                        table -> io.run(
+                                Io.TaskQueue.FLUSH,
+                                () -> table.availability().runUnlessDropped(step.apply(table), 0L),
+                                reply),
+                        () -> reply.succeeded(0L));
     }
 
     /** Replies with the median of the sampled tokens in the range, or with its midpoint if there are too few samples. */

@@ -45,7 +45,7 @@ final class StoreStartup {
         tablesSummary = Amounts.count(tables.all().size(), "table") + ", " + Amounts.count(sstableCount, "SSTable")
                 + ", " + Amounts.bytes(tables.diskBytes())
                 + (quarantined == 0 ? "" : "; " + quarantined + " quarantined");
-        if (quarantined > 0) {
+        if (!tables.all().stream().allMatch(TableStore::acceptsReplay)) {
             unknownTablesSuffix = " of quarantined or unknown tables kept for a later start";
         }
         tablesOpenedAtNanos = clock.nanos();

@@ -234,7 +234,7 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
-        incoming.begin(begin.id(), begin.isRepair());
+        incoming.begin(begin.id());
         purgeCountsAtBegin.put(begin.id(), purgeCount(begin.id()));
         return Behaviors.same();
     }

@@ -60,11 +60,11 @@ public interface StreamStore {
         }
 
         /**
-         * Returns whether the Paxos state of the ranges is selected too. A repair does not need it, because a repair does
-         * not change the replicas that form the Paxos quorums.
+         * Returns whether the Paxos state of the ranges is selected too. A repair does not change the replicas that
+         * form the Paxos quorums, so it asks for the state only to fill incomplete ranges.
          */
         public boolean hasPaxosState() {
-            return repairPeer.isEmpty();
+            return repairPeer.isEmpty() || tables.contains(LocalStore.PAXOS.id());
         }
 
         /** Returns the failure to reply with if the node is not a replica yet, and so has no data to stream. */
@@ -168,8 +168,8 @@ public interface StreamStore {
     /** The reply to {@link Open}. The content is readable until the selection is released. */
     record Opened(OutgoingContent content) implements OpenOutcome {}
 
-    /** Prepares the store to receive the files of one table in one stream session, with their announced bytes. During a refetch, a table accepts only the files of a repair. */
-    record Begin(ReceiveId id, long bytes, boolean isRepair) implements Incoming {}
+    /** Prepares the store to receive the files of one table in one stream session, with their announced bytes.  */
+    record Begin(ReceiveId id, long bytes) implements Incoming {}
 
     /**
      * Appends a chunk to an incoming file.

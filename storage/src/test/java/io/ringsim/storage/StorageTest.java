@@ -351,7 +351,7 @@ class StorageTest {
     void aStoreThatIsStoppedReceivesNothingMore() throws IOException {
         var store = world.rows(disk, PERIODIC);
         var id = new ReceiveId("plan", new NodeId("n2"), 0, TABLE);
-        store.tell(new StreamStore.Begin(id, 0, false));
+        store.tell(new StreamStore.Begin(id, 0));
         var receiving = (StreamStore.Receiving) world.ask(store, replyTo -> new StreamStore.Receive(id, replyTo));
         var file = receiving.content().file(0, 0);
 

@@ -156,7 +156,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var files = select(source, HALF);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         for (int i = 0; i < files.size(); i++) {
             int sequence = i;
             var file = files.get(i);
@@ -190,7 +190,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var file = select(source, ALL).get(0);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, file, receiver, 0);
 
         receiver.tell(new StreamStore.Discard(RECEIVING, 0));
@@ -209,7 +209,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var files = select(source, ALL);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, files.get(0), receiver, 0);
         copy(source, files.get(1), receiver, 1);
         world.ask(
@@ -235,7 +235,7 @@ class StreamStoreContractTest {
         var disk = SimulatedDisk.empty();
         var receiver = kind == Kind.SIZES ? sized(sizes) : rows(disk);
         receiver.tell(new LocalStore.SaveRecord(record));
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, files.get(0), receiver, 0);
         world.ask(
                 receiver,
@@ -243,7 +243,7 @@ class StreamStoreContractTest {
                         RECEIVING, 0, files.get(0).sections(), files.get(0).data(), replyTo));
         world.ask(receiver, replyTo -> new StreamStore.Commit(RECEIVING, replyTo));
         long committed = load(receiver);
-        receiver.tell(new StreamStore.Begin(new ReceiveId("other", PEER, 0, TABLE), 0, false));
+        receiver.tell(new StreamStore.Begin(new ReceiveId("other", PEER, 0, TABLE), 0));
         world.ask(
                 receiver,
                 replyTo -> new StreamStore.Write(
@@ -311,7 +311,7 @@ class StreamStoreContractTest {
         var source = source(kind);
         var receiver = receiver(kind);
         var file = select(source, HALF).get(0);
-        receiver.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, file, receiver, 0);
         world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file.sections(), file.data(), replyTo));
 

@@ -278,7 +278,7 @@ final class StreamSession implements Handshake.Session {
 
     private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int taskIndex) {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
-        setup.store().tell(new StreamStore.Begin(id, summary.bytes(), isRepair()));
+        setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
         var task = ReceiveTask.create(id, summary.files(), setup.store(), context.getSelf());
         return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }

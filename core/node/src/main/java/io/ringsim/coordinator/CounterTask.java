@@ -28,7 +28,7 @@ import java.util.ArrayList;
  * those of the other replicas, and would overwrite acknowledged increments. The same holds for a replica that has lost and
  * regained the range, so each completed topology change starts a new shard too. So does each incarnation of the table:
  * the shards of an earlier one return when its snapshot is loaded, and must add to the new ones. So does a
- * refetch of the table, which replaces the shard with that of another replica.
+ * loss of data to a corrupt file, after which the shard may be that of another replica.
  */
 final class CounterTask {
 
@@ -150,12 +150,12 @@ final class CounterTask {
         return Row.ofUnsorted(increments.clustering(), increments.liveness(), increments.deletion(), cells);
     }
 
-    /** Returns the id of this node's shard for the current generation, ring version, table incarnation and refetch. */
+    /** Returns the id of this node's shard for the current generation, ring version, table incarnation and loss. */
     private Bytes shardId(LocalStore.Rows current) {
         var table = setup.table().id();
         var incarnationSuffix = table.uniqueName().substring(table.table().length());
         var versionSuffix = setup.ringVersion() == 0 ? "" : "." + setup.ringVersion();
-        var suffix = versionSuffix + incarnationSuffix + current.refetchSuffix();
+        var suffix = versionSuffix + incarnationSuffix + current.lossSuffix();
         return Bytes.utf8(setup.self().value() + "@" + setup.generation() + suffix);
     }
 

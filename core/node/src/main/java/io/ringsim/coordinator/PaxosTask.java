@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * state is stored.
  *
  * <p>Each node writes its state to a column of its own name. Streaming can therefore add the states of former replicas
- * without overwriting it. A refetch of the table starts a new column, because it may have lost the commits that the
+ * without overwriting it. A loss of data starts a new column, because it may include the commits that the
  * earlier state records as applied.
  */
 final class PaxosTask {
@@ -178,7 +178,7 @@ final class PaxosTask {
     /** Continues with the stored state. After a first rejection, creates the Paxos table, which may not exist yet. */
     private Behavior<Event> onStateRead(LocalStore.ReadOutcome outcome) {
         if (outcome instanceof LocalStore.Rows rows) {
-            column = Bytes.utf8(self.value() + rows.refetchSuffix());
+            column = Bytes.utf8(self.value() + rows.lossSuffix());
             return decide(restoreState(rows.partition()));
         }
         return hasTriedToCreateTable ? reject(((LocalStore.Refused) outcome).reason()) : creatingTable();

@@ -100,19 +100,10 @@ final class BarrierWait {
         endIfDecided();
     }
 
-    /** Notes an obstacle. A disk may recover before the timeout, but only a repair ends a quarantine. */
+    /** Notes an obstacle, which fails the barrier only at its timeout: a disk may recover, and a salvage ends a quarantine. */
     void onBlocked(NodeId node, MetadataMessage.Blocked blocked) {
-        var pending = request;
-        if (pending == null || isConfirmedBy(node)) {
-            return;
-        }
-        obstacles.put(node, blocked);
-        var alive = setup.local().knowledge().alive(self);
-        boolean isIndispensable = pending.barrier()
-                .waitingFor(other -> !other.equals(node), alive)
-                .contains(node);
-        if (blocked.obstacle() == Obstacle.CORRUPT_REPLICA && isIndispensable) {
-            end(pending, blockedBy(node, blocked));
+        if (request != null && !isConfirmedBy(node)) {
+            obstacles.put(node, blocked);
         }
     }
 

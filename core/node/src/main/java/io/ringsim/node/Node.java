@@ -35,7 +35,6 @@ import io.ringsim.operation.service.Repairs;
 import io.ringsim.operation.step.ChangeProgress;
 import io.ringsim.operation.step.OperationContext;
 import io.ringsim.ring.Endpoint;
-import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -731,8 +730,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 settings.location(),
                 localState.mode().role(),
                 localState.record().stage(),
-                operations.runningRequest(),
-                settings.operations().rules().has(Improvement.REFETCHES_CORRUPT_TABLES));
+                operations.runningRequest());
     }
 
     private Behavior<Command> tellOperation(Operation.Command command) {

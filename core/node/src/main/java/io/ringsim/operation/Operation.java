@@ -127,7 +127,7 @@ public interface Operation {
     record RepairResponded(NodeId replica, int sequence, RepairResponse response) implements Command {}
 
     /** A replica's response to a request of a repair. */
-    sealed interface RepairResponse permits Trees, Synced, CorruptTables, ReplicaState, RepairFailure {}
+    sealed interface RepairResponse permits Trees, Synced, ReplicaState, RepairFailure {}
 
     /**
      * The result of a successful validation.
@@ -146,9 +146,6 @@ public interface Operation {
         /** The only instance. */
         INSTANCE
     }
-
-    /** The tables that the replica cannot read. */
-    record CorruptTables(List<Maintenance.CorruptTable> tables) implements RepairResponse {}
 
     /** The replica's clock, topology and purge bounds. */
     @API(status = API.Status.INTERNAL)
@@ -266,7 +263,7 @@ public interface Operation {
         WRONG_STATE,
         /** The metadata log did not accept or confirm the change, as when no majority of its voters responds. */
         METADATA_REJECTED,
-        /** A node has a corrupt SSTable, and has quarantined the table. A repair restores the table. */
+        /** A node has a corrupt SSTable, or has lost data to one. A repair restores the data. */
         CORRUPT_REPLICA,
         /** A repair cannot restore a corrupt table, because too few of its other replicas are healthy. */
         NO_HEALTHY_REPLICA,

@@ -12,15 +12,9 @@ import java.util.Optional;
  * @param role the node's current role in the ring
  * @param stage the node's persisted lifecycle stage
  * @param runningOperation the operation that the node is running, if any
- * @param refetchesTables whether a repair can refetch a corrupt table in the node's profile
  */
 public record OperationPreconditions(
-        NodeId node,
-        Location location,
-        Role role,
-        Stage stage,
-        Optional<Request> runningOperation,
-        boolean refetchesTables) {
+        NodeId node, Location location, Role role, Stage stage, Optional<Request> runningOperation) {
     /** A node's current role in the ring. */
     public enum Role {
         NONE,

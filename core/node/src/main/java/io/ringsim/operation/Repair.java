@@ -12,10 +12,8 @@ import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
-import io.ringsim.spi.NodeRecord.Stage;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -149,16 +147,6 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                 FormValues.flag("dc_parallel", options.parallelism() == RepairOptions.Parallelism.DATACENTER_PARALLEL),
                 FormValues.flag("preview", options.isPreview()),
                 FormValues.flag("incremental", options.isIncremental()));
-    }
-
-    /** A node that has not joined yet is accepted here if a repair can refetch its corrupt tables. */
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
-        boolean isNew = preconditions.stage() == Stage.NEEDS_BOOTSTRAP || preconditions.stage() == Stage.IN_PROGRESS;
-        return isNew && preconditions.refetchesTables()
-                ? preconditions.rejectIfBusy()
-                : Request.super.rejectionReason(preconditions);
     }
 
     /**

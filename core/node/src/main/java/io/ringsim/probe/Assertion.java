@@ -101,7 +101,9 @@ public enum Assertion {
     DISK_USE_IS_SUM_OF_PARTS(
             "storage",
             "The use of a size-only disk is the sum of its SSTables, copies, snapshots, incoming files and hints"),
-    REFETCH_INTERSECTS_QUORUMS("storage", "The sources of each range intersect every quorum"),
+    FILL_INTERSECTS_QUORUMS(
+            "storage", "A range is filled from all replicas, or from complete ones that intersect every quorum"),
+    SALVAGE_ACCOUNTS_FOR_PARTITIONS("storage", "A salvage that drops a partition records a lost range"),
     PURGE_AWAITS_GC_GRACE("storage", "A tombstone is purged only after gc_grace_seconds"),
     RECORDED_REPAIR_HAD_ALL_REPLICAS("storage", "Only a repair with all replicas of a range is recorded"),
     PURGE_UNCOVERS_NOTHING("storage", "No memtable or other SSTable may hold data that it shadows"),

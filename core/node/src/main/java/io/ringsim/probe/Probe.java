@@ -51,7 +51,11 @@ public enum Probe {
     DISCARD_RESUMED("a node restarts before it has set aside its old copy of a range"),
     OLD_COPY_DISCARDED("a compaction deletes old data of a regained range, because live data supersedes it"),
     OLD_COPY_RESTORED("a node serves its old copy of a range, because no node with the current data is left"),
-    REFETCH_BEGUN("a replica has set aside the SSTables of a corrupt table, and has not fetched its rows yet"),
+    SSTABLE_SALVAGED("a replica has replaced a corrupt SSTable with its readable partitions"),
+    OLD_DATA_SET_ASIDE(
+            "a replica has set aside the old data of its incomplete ranges, which a repair has not filled yet"),
+    RANGES_FILLED("a repair has made incomplete ranges of a replica complete"),
+    DAMAGED_COPIES_MERGED("a repair has merged the replicas of a range that too few of them hold completely"),
     BARRIER_RESENT("a progress barrier asks a node again"),
     BARRIER_FAILED("a progress barrier fails, because a required node is down"),
     BARRIER_BLOCKED("a progress barrier fails, because the store of a node has failed"),

@@ -84,17 +84,17 @@ public interface LocalStore {
     /**
      * The local result of a partition read, including tombstones that have not been purged.
      *
-     * @param refetchId identifies the latest {@linkplain Maintenance.Refetch refetch} of the table, or of the table whose
-     *     Paxos state was read; 0 if there was none. A refetch can lose the writes that only this replica had
+     * @param lossId identifies the latest {@linkplain Recovery loss of data} of the table, or of the table whose Paxos state
+     *     was read; 0 if there was none. No repair restores the lost writes that only this replica had
      */
-    record Rows(Partition partition, long refetchId) implements ReadOutcome {
+    record Rows(Partition partition, long lossId) implements ReadOutcome {
         public Rows(Partition partition) {
-            this(partition, /* refetchId= */ 0);
+            this(partition, /* lossId= */ 0);
         }
 
-        /** Returns the suffix for names under which a replica must not continue its state from before a refetch. */
-        public String refetchSuffix() {
-            return refetchId == 0 ? "" : "~" + refetchId;
+        /** Returns the suffix for names under which a replica must not continue its state from before a loss. */
+        public String lossSuffix() {
+            return lossId == 0 ? "" : "~" + lossId;
         }
     }
 

@@ -9,7 +9,6 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,7 +32,7 @@ public interface Maintenance {
                     RestoreOldCopies,
                     CompactOldCopies,
                     SetCompactionThroughput,
-                    Refetch,
+                    Recover,
                     Validate,
                     GetRepairState,
                     RecordRepair,
@@ -138,10 +137,21 @@ public interface Maintenance {
      *
      * @param topologyEpoch the last log entry that changed the topology, as far as the store knows
      * @param gcBefore for the {@linkplain TableId#uniqueName unique name} of each table with rows, the time before which it may purge tombstones in all the ranges
+     * @param salvages whether the store runs the steps of a {@link Recovery}, which implies format 2
+     * @param tables the state of each table with rows; empty unless the store salvages
      */
-    record RepairState(long nowSeconds, long topologyEpoch, SortedMap<String, Long> gcBefore) {
+    record RepairState(
+            long nowSeconds,
+            long topologyEpoch,
+            SortedMap<String, Long> gcBefore,
+            boolean salvages,
+            List<Recovery.TableState> tables) {
         /** The state of a store that has no tombstones. */
         public static final RepairState WITHOUT_ROWS = new RepairState(0, 0, Collections.emptySortedMap());
+
+        public RepairState(long nowSeconds, long topologyEpoch, SortedMap<String, Long> gcBefore) {
+            this(nowSeconds, topologyEpoch, gcBefore, /* salvages= */ false, List.of());
+        }
     }
 
     /**
@@ -153,35 +163,20 @@ public interface Maintenance {
     record RecordRepair(KeyspaceRanges ranges, List<String> tables, long startSeconds, ActorRef<? super Result> replyTo)
             implements Command {}
 
-    /**
-     * Takes a corrupt table through one phase of a <em>refetch</em>, which replaces all its SSTables with the data of the
-     * other replicas. Replies once the change is durable, with all replicated tables that are not readable afterwards.
-     *
-     * @param table the table; empty for {@link Phase#FIND}
-     */
-    record Refetch(Phase phase, Optional<CorruptTable> table, ActorRef<? super RefetchOutcome> replyTo)
-            implements Command {
-        /** The phases, in order. Each can be repeated. */
-        public enum Phase {
-            /** Changes nothing. */
+    /** Runs a step of the recovery from corrupt files. Replies once its changes are durable. */
+    record Recover(Recovery step, ActorRef<? super Result> replyTo) implements Command {}
+
+    /** The name under which format 1 has the {@link Phase} of a {@code RepairMessage.Refetch}. */
+    interface Refetch {
+        enum Phase {
             FIND,
-            /** Sets aside the SSTables of a quarantined table, which then accepts writes and the streams of repairs, but no reads. */
             BEGIN,
-            /** Makes a table readable, unless another refetch than the given one has begun since. */
             END
         }
     }
 
-    /**
-     * A table that is quarantined, or whose refetch has not ended.
-     *
-     * @param refetchId identifies the table's latest refetch; 0 if it has had none
-     */
+    /** A table in a {@code RepairMessage.Refetch} of format 1. */
     record CorruptTable(TableId id, long refetchId) {}
-
-    sealed interface RefetchOutcome permits CorruptTables, Failed {}
-
-    record CorruptTables(List<CorruptTable> tables) implements RefetchOutcome {}
 
     /** Requests the token that splits the keys of a range in half, as the token for a bootstrapping node. */
     record GetSplitToken(TokenRange range, ActorRef<? super SplitToken> replyTo) implements Command {}
@@ -207,8 +202,7 @@ public interface Maintenance {
      */
     record Done(long bytes) implements Result {}
 
-    record Failed(FailureCause cause, String reason)
-            implements Result, Validation, RefetchOutcome, Snapshots.SearchOutcome {
+    record Failed(FailureCause cause, String reason) implements Result, Validation, Snapshots.SearchOutcome {
         /** Creates a failure that the disk has not caused. */
         public Failed(String reason) {
             this(FailureCause.OTHER, reason);

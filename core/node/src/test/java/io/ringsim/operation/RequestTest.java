@@ -48,14 +48,14 @@ class RequestTest {
     }
 
     private static OperationPreconditions n1(Role part, Stage stage) {
-        return new OperationPreconditions(N1, HERE, part, stage, Optional.empty(), false);
+        return new OperationPreconditions(N1, HERE, part, stage, Optional.empty());
     }
 
     @ParameterizedTest
     @MethodSource("all")
     void aNodeRunsOneOperationAtATime(Request request) {
         var busy = new OperationPreconditions(
-                N1, HERE, Role.MEMBER, Stage.COMPLETED, Optional.of(new Decommission(N1, false)), false);
+                N1, HERE, Role.MEMBER, Stage.COMPLETED, Optional.of(new Decommission(N1, false)));
 
         assertThat(busy.rejectionReason(request)).contains("n1 is already running decommission");
     }
@@ -72,13 +72,6 @@ class RequestTest {
                 .contains("n1 was decommissioned and will not rejoin the ring; start it with an empty disk");
     }
 
-    @Test
-    void aJoiningNodeMayRepairIfItCanRefetchItsTables() {
-        var joining = new OperationPreconditions(N1, HERE, Role.JOINING, Stage.IN_PROGRESS, Optional.empty(), true);
-
-        assertThat(joining.rejectionReason(new Repair(N1, RepairOptions.ALL))).isEmpty();
-    }
-
     @ParameterizedTest
     @MethodSource("ofMembers")
     void memberOperationsRequireMembership(Request request) {
@@ -92,7 +85,7 @@ class RequestTest {
     @ParameterizedTest
     @MethodSource("all")
     void aRequestForAnotherNodeIsRejectedWithThatNodesName(Request request) {
-        var other = new OperationPreconditions(N2, HERE, Role.MEMBER, Stage.COMPLETED, Optional.empty(), false);
+        var other = new OperationPreconditions(N2, HERE, Role.MEMBER, Stage.COMPLETED, Optional.empty());
 
         if (!request.isRunByAnotherNode()) {
             assertThat(other.rejectionReason(request))

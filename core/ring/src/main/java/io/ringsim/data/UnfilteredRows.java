@@ -99,6 +99,11 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         return deletion.isLive() && staticRow.isEmpty() && !hasNext();
     }
 
+    /** Returns the remaining rows under another partition deletion. Drops nothing that the deletion shadows. */
+    public UnfilteredRows withDeletion(Deletion other) {
+        return new UnfilteredRows(key, other, staticRow, reversed, content);
+    }
+
     /**
      * Merges several versions of a partition. Rows with the same clustering are reconciled, and shadowed data is
      * dropped.

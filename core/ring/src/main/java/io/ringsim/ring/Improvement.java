@@ -151,12 +151,12 @@ public enum Improvement {
      */
     PROTECTS_PAXOS_STATE,
     /**
-     * A repair replaces a replica's corrupt table with the data of the other replicas. It also validates the ranges
-     * that have only one replica.
+     * A replica keeps the readable partitions of a corrupt SSTable, and rejects reads of the others until a repair has
+     * filled them. A repair also validates the ranges that have only one replica.
      *
      * <p>The validation fails until the operator has scrubbed or removed the SSTable.
      */
-    REFETCHES_CORRUPT_TABLES,
+    SALVAGES_CORRUPT_TABLES,
     /**
      * A repair session that fails on a file or a disk is repeated for each of its tables, so that the others are repaired.
      *

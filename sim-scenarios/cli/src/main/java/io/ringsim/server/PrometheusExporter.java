@@ -202,6 +202,10 @@ final class PrometheusExporter {
                 "tables_quarantined",
                 "Tables that are unavailable because a file is corrupt",
                 store -> store.quarantined().size());
+        addGauges(
+                "tables_incomplete",
+                "Tables that have lost data of the node's ranges, and await a repair",
+                store -> store.incomplete().size());
         var unrepaired = new TreeMap<TableId, Long>();
         hostMetrics.unrepaired().forEach((table, time) -> unrepaired.put(table, time.toSeconds()));
         addGauges(

@@ -295,6 +295,7 @@ public final class StorageConfHost {
                 .withCommitLog(engine.commitLog().withSegmentSize(conf.segmentSize()))
                 .withStreamEntireSSTables(false)
                 .withPurgesAfterRepair(false)
+                .withSalvagesCorruptTables(false)
                 .withLimits(new ResourceLimits(
                         conf.integer(CONCURRENT_READS),
                         conf.integer(CONCURRENT_WRITES),

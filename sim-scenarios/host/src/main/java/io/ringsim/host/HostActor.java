@@ -60,8 +60,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -152,7 +154,9 @@ final class HostActor extends AbstractBehavior<Command> {
     private final Set<NodeId> restartingAsNew = new TreeSet<>();
 
     /** The nodes whose repairs are scheduled. */
-    private final Set<NodeId> repairingNodes = new TreeSet<>();
+    private final Map<NodeId, RepairSchedule> repairSchedules = new TreeMap<>();
+
+    private final DamageRepairs damageRepairs = new DamageRepairs(getContext());
 
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
@@ -396,7 +400,7 @@ final class HostActor extends AbstractBehavior<Command> {
         var context = getContext();
         var keys = context.getSystem().settings().config().getConfig(HostKeys.ROOT);
         var schedule = RepairSchedule.of(keys, settings.tuning().engine().purgesAfterRepair());
-        if (schedule.isEmpty() || !repairingNodes.add(node)) {
+        if (schedule.isEmpty() || repairSchedules.putIfAbsent(node, schedule.get()) != null) {
             return;
         }
         var unrepaired = wiring.unrepairedTimes(node).values().stream().max(Comparator.naturalOrder());
@@ -406,7 +410,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 actor -> actor.tell(new ClusterFollower.ScheduleRepairs(schedule.get(), delay)),
                 () -> context.spawn(
                         RepairScheduler.create(schedule.get(), delay, context.getSelf(), node),
-                        "repair-scheduler-" + repairingNodes.size()));
+                        "repair-scheduler-" + repairSchedules.size()));
     }
 
     /** Handles the result of the periodic check of the data directories. The refusal is empty if they are usable. */
@@ -498,6 +502,9 @@ final class HostActor extends AbstractBehavior<Command> {
         if (nodes.recordStoreMetrics(metrics.stores())) {
             publishNodeChanges();
         }
+        repairSchedules.forEach(
+                (node, schedule) -> Optional.ofNullable(metrics.stores().get(node))
+                        .ifPresent(store -> damageRepairs.onSample(node, store, schedule)));
         var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo()
                 .tell(new State(phase, hostedNodes, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));

@@ -23,6 +23,7 @@ import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
@@ -33,6 +34,7 @@ import io.ringsim.storage.Storage;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
+import io.ringsim.storage.table.TableStore;
 import io.ringsim.streaming.SessionMessage;
 import io.ringsim.streaming.Streamer;
 import java.io.IOException;
@@ -46,6 +48,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Creates the subsystems of a host's nodes. Thread-safe, because each node calls it from its own actor. */
@@ -220,8 +223,8 @@ final class HostWiring implements Subsystems {
 
     HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients) {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
-        engines.forEach(
-                (node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics(), unrepairedTimes(node))));
+        engines.forEach((node, engine) -> metrics.put(
+                node, HostMetrics.Store.of(engine.metrics(), incompleteRanges(node), unrepairedTimes(node))));
         return new HostMetrics(
                 metrics,
                 streams,
@@ -233,23 +236,38 @@ final class HostWiring implements Subsystems {
     /** Returns {@link HostMetrics.Store#unrepaired} of a node, which is empty if the node is not running. */
     SortedMap<TableId, Duration> unrepairedTimes(NodeId node) {
         var times = new TreeMap<TableId, Duration>();
+        forEachTable(
+                node,
+                (table, ranges) -> table.purgeBounds()
+                        .unrepairedSinceSeconds(ranges)
+                        .ifPresent(since -> times.put(
+                                table.table().id().withoutIncarnation(),
+                                Duration.ofSeconds(Math.max(0, table.nowSeconds() - since)))));
+        return times;
+    }
+
+    private SortedMap<TableId, List<TokenRange>> incompleteRanges(NodeId node) {
+        var incomplete = new TreeMap<TableId, List<TokenRange>>();
+        forEachTable(
+                node,
+                (table, ranges) ->
+                        incomplete.put(table.table().id(), table.availability().incompleteIn(ranges)));
+        incomplete.values().removeIf(List::isEmpty);
+        return incomplete;
+    }
+
+    /** Passes each replicated table of a running node to the action, with the node's ranges. */
+    private void forEachTable(NodeId node, BiConsumer<TableStore, List<TokenRange>> action) {
         var engine = engines.get(node);
         var stateSupplier = states.get(node);
         if (engine == null || stateSupplier == null) {
-            return times;
+            return;
         }
         var state = stateSupplier.get();
         for (var keyspace : state.keyspaces()) {
             var ranges = keyspace.replication().rangesOf(state.ring(), node);
-            for (var table : engine.tables().inKeyspace(keyspace.name())) {
-                table.purgeBounds()
-                        .unrepairedSinceSeconds(ranges)
-                        .ifPresent(since -> times.put(
-                                table.table().id().withoutIncarnation(),
-                                Duration.ofSeconds(Math.max(0, engine.nowSeconds() - since))));
-            }
+            engine.tables().inKeyspace(keyspace.name()).forEach(table -> action.accept(table, ranges));
         }
-        return times;
     }
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */

@@ -148,7 +148,8 @@ final class HostedNodes {
         impairedStores
                 .values()
                 .removeIf(store -> !StoreProblems.rejectsWrites(store)
-                        && store.quarantined().isEmpty());
+                        && store.quarantined().isEmpty()
+                        && store.incomplete().isEmpty());
         return wasImpaired || !impairedStores.isEmpty();
     }
 

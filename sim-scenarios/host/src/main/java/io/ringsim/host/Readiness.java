@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.TableId;
 import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.metadata.Voter;
 import io.ringsim.node.Mode;
@@ -8,13 +9,16 @@ import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -32,7 +36,8 @@ import org.apiguardian.api.API;
  * rolling update stops the next host, which may have a voter, as soon as this host is ready.
  *
  * <p>Members that have sent no state since the host started count as down. So does a node of this host while its disk
- * rejects writes, or while a table of the keyspace is quarantined.
+ * rejects writes. Each table and token is judged on its own: a node counts as down for a table that it has quarantined, and
+ * for the tokens in which that table is incomplete.
  */
 @API(status = API.Status.INTERNAL)
 public final class Readiness {
@@ -129,7 +134,8 @@ public final class Readiness {
     /** Returns the number of keyspaces in which some range has no quorum of live replicas. */
     public static long keyspacesWithoutQuorum(LiveRing ring) {
         return ring.keyspaces().stream()
-                .filter(keyspace -> of(ring).flatMap(rule -> rule.noQuorumReason(keyspace, Optional.empty()))
+                .filter(keyspace -> of(ring).flatMap(
+                                rule -> rule.noQuorumReason(keyspace, Optional.empty(), any -> true))
                         .isPresent())
                 .count();
     }
@@ -142,13 +148,19 @@ public final class Readiness {
                 .filter(any -> !servesLocalQuorum());
     }
 
-    private boolean serves(NodeId node, String keyspace) {
+    /** Returns whether a node serves a token of a table, or of the tables without damage if none is given. */
+    private boolean serves(NodeId node, Optional<TableId> table, Token token) {
         var store = stores.get(node);
         boolean rejectsRequests = store != null
                 && (StoreProblems.rejectsWrites(store)
-                        || store.quarantined().keySet().stream()
-                                .anyMatch(table -> table.keyspace().equals(keyspace)));
+                        || table.filter(damaged -> isUnreadable(store, damaged, token))
+                                .isPresent());
         return isUp.test(node) && !rejectsRequests;
+    }
+
+    private static boolean isUnreadable(HostMetrics.Store store, TableId table, Token token) {
+        return store.quarantined().containsKey(table)
+                || store.incomplete().getOrDefault(table, List.of()).stream().anyMatch(range -> range.contains(token));
     }
 
     /**
@@ -177,13 +189,12 @@ public final class Readiness {
     /** Returns why the host is cut off from a keyspace in a datacenter, or in the whole ring if none is given. */
     private Optional<String> cutOffReason(Keyspace keyspace, Optional<String> datacenter) {
         var members = inDatacenter(datacenter, state.ring().nodes(), state.ring());
-        long up = members.stream()
-                .filter(member -> serves(member, keyspace.name()))
-                .count();
         // If one replica is a quorum, exactly half of the members is enough, because each half serves its own ranges.
         boolean isHalfEnough = quorum(keyspace, state.ring(), datacenter) == 1;
-        boolean isMinority = isHalfEnough ? 2 * up < members.size() : 2 * up <= members.size();
-        return isMinority ? noQuorumReason(keyspace, datacenter) : Optional.empty();
+        return noQuorumReason(keyspace, datacenter, serves -> {
+            long up = members.stream().filter(serves).count();
+            return isHalfEnough ? 2 * up < members.size() : 2 * up <= members.size();
+        });
     }
 
     private static List<NodeId> inDatacenter(Optional<String> datacenter, Collection<NodeId> nodes, TokenRing members) {
@@ -193,23 +204,51 @@ public final class Readiness {
                 .toList();
     }
 
-    private Optional<String> noQuorumReason(Keyspace keyspace, Optional<String> datacenter) {
+    /**
+     * Returns why some ranges of a keyspace have no quorum.
+     *
+     * @param counts tests whether a token without a quorum counts, given the nodes that serve it
+     */
+    private Optional<String> noQuorumReason(
+            Keyspace keyspace, Optional<String> datacenter, Predicate<Predicate<NodeId>> counts) {
         var members = state.ring();
         var down = new TreeSet<NodeId>();
-        for (var token : members.tokens()) {
-            var replicas = inDatacenter(datacenter, keyspace.replication().replicas(members, token), members);
-            var unavailable = replicas.stream()
-                    .filter(replica -> !serves(replica, keyspace.name()))
-                    .toList();
-            int up = replicas.size() - unavailable.size();
-            if (up < Math.min(quorum(keyspace, members, datacenter), replicas.size())) {
-                down.addAll(unavailable);
+        for (var table : tablesToJudge(keyspace)) {
+            for (var token : tokensToJudge(table)) {
+                Predicate<NodeId> serves = node -> serves(node, table, token);
+                var replicas = inDatacenter(datacenter, keyspace.replication().replicas(members, token), members);
+                var unavailable = replicas.stream().filter(serves.negate()).toList();
+                int up = replicas.size() - unavailable.size();
+                boolean lacksQuorum = up < Math.min(quorum(keyspace, members, datacenter), replicas.size());
+                if (lacksQuorum && !down.containsAll(unavailable) && counts.test(serves)) {
+                    down.addAll(unavailable);
+                }
             }
         }
         return down.isEmpty()
                 ? Optional.empty()
                 : Optional.of("some ranges of keyspace " + keyspace.name()
                         + " have no quorum, because these replicas are down or reject requests: " + down);
+    }
+
+    /** Returns the damaged tables of a keyspace, after an empty element that stands for all others. */
+    private List<Optional<TableId>> tablesToJudge(Keyspace keyspace) {
+        var damaged = stores.values().stream()
+                .flatMap(store ->
+                        Stream.concat(store.quarantined().keySet().stream(), store.incomplete().keySet().stream()))
+                .filter(table -> table.keyspace().equals(keyspace.name()))
+                .distinct();
+        return Stream.concat(Stream.of(Optional.<TableId>empty()), damaged.map(Optional::of))
+                .toList();
+    }
+
+    /** Returns the last token of each range of the ring and of each incomplete range. Any overlap of ranges ends at one. */
+    private List<Token> tokensToJudge(Optional<TableId> table) {
+        var tokens = new ArrayList<>(state.ring().tokens());
+        for (var store : stores.values()) {
+            table.map(store.incomplete()::get).ifPresent(ranges -> ranges.forEach(range -> tokens.add(range.right())));
+        }
+        return tokens;
     }
 
     private static int quorum(Keyspace keyspace, TokenRing members, Optional<String> datacenter) {

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.data.Amounts;
 import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.Collections;
@@ -34,6 +35,9 @@ final class RepairScheduler {
     private final RepairSchedule schedule;
     private final NodeId node;
 
+    /** Whether the actor repairs all ranges of the node, and stops once it has succeeded. */
+    private final boolean isOnce;
+
     /** The part of the delay that remains when the timer fires. */
     private Duration remainingDelay = Duration.ZERO;
 
@@ -43,7 +47,12 @@ final class RepairScheduler {
     private boolean hasFailed;
 
     private RepairScheduler(
-            ActorContext<Event> context, TimerScheduler<Event> timers, RepairSchedule schedule, NodeId node) {
+            ActorContext<Event> context,
+            TimerScheduler<Event> timers,
+            RepairSchedule schedule,
+            NodeId node,
+            boolean isOnce) {
+        this.isOnce = isOnce;
         this.context = context;
         this.timers = timers;
         this.schedule = schedule;
@@ -52,8 +61,14 @@ final class RepairScheduler {
 
     static Behavior<?> create(
             RepairSchedule schedule, Duration firstDelay, ActorRef<RingHost.Command> host, NodeId node) {
-        return Behaviors.<Event>setup(context -> Behaviors.withTimers(
-                timers -> new RepairScheduler(context, timers, schedule, node).start(firstDelay, host)));
+        return Behaviors.<Event>setup(context -> Behaviors.withTimers(timers ->
+                new RepairScheduler(context, timers, schedule, node, /* isOnce= */ false).start(firstDelay, host)));
+    }
+
+    /** Returns an actor that repairs all ranges of the node now, until it has succeeded. It also serves a {@link ClusterFollower}'s node. */
+    static Behavior<?> once(RepairSchedule schedule, ActorRef<RingHost.Command> host, NodeId node) {
+        return Behaviors.<Event>setup(context -> Behaviors.withTimers(timers ->
+                new RepairScheduler(context, timers, schedule, node, /* isOnce= */ true).start(Duration.ZERO, host)));
     }
 
     private Behavior<Event> start(Duration firstDelay, ActorRef<RingHost.Command> host) {
@@ -73,7 +88,8 @@ final class RepairScheduler {
 
     private Behavior<Event> onDue(ActorRef<RingHost.Command> host, ActorRef<Operation.Outcome> replyTo) {
         if (remainingDelay.isZero()) {
-            host.tell(new HostActor.ScheduledRepair(new RingHost.Operate(RepairSchedule.request(node), replyTo)));
+            var request = isOnce ? Repair.of(node.value()) : RepairSchedule.request(node);
+            host.tell(new HostActor.ScheduledRepair(new RingHost.Operate(request, replyTo)));
         } else {
             awaitNextRepair(remainingDelay);
         }
@@ -95,6 +111,6 @@ final class RepairScheduler {
         }
         hasFailed = !isCompleted;
         awaitNextRepair(delay);
-        return Behaviors.same();
+        return isOnce && isCompleted ? Behaviors.stopped() : Behaviors.same();
     }
 }

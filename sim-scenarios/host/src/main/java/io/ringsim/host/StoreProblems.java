@@ -88,6 +88,12 @@ record StoreProblems(SortedMap<Problem, String> descriptions, SortedMap<NodeId, 
         store.quarantined()
                 .forEach((table, reason) ->
                         add(node, "table " + table + " quarantined", "table " + table + " is quarantined: " + reason));
+        store.incomplete()
+                .forEach((table, ranges) -> add(
+                        node,
+                        "table " + table + " incomplete",
+                        "table " + table + " has lost data in " + Amounts.count(ranges.size(), "token range")
+                                + ", and rejects their reads until a repair of this node"));
     }
 
     /** Returns whether a node rejects writes because its disk is full or failing. */

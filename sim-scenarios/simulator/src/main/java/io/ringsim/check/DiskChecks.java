@@ -104,9 +104,9 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
      * Checks that a cleaned node has no data of a table outside its ranges. The node's exemption covers only client writes
      * that arrived after the cleanup. It does not cover the initial rows or size-only tables, which no client writes.
      */
-    private static CheckResult checkTable(
+    private CheckResult checkTable(
             DataLocator locator, NodeInspector node, Coverage owned, Optional<Exemption> exemption) {
-        if (node.disk().damage().isPresent()) {
+        if (ring.damageOf(node).isPresent()) {
             return CheckResult.skipped(node + " has a corrupt table");
         }
         var initialKeys = node.disk() instanceof RowsNodeDisk rows
@@ -143,8 +143,7 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
         }
         var tally = new CheckTally();
         for (var node : ring.nodes()) {
-            var damage = node.disk()
-                    .damage()
+            var damage = ring.damageOf(node)
                     .map(problem -> Violation.of(
                             ViolationKind.FILE_CORRUPT, node + " has a corrupt file: " + problem, node.id()));
             var exemption = rules().excuseCorruptFile(node.id());

@@ -91,12 +91,11 @@ final class ReplicaCoverage {
             var ranges = PlacementCheck.rangesByNode(keyspace, members);
             for (var node : members.nodes().stream().filter(isChecked).toList()) {
                 var owned = Coverage.of(ranges.getOrDefault(node, List.of()));
-                var disk = ring.node(node).disk();
 
                 tables.forEach(table -> check.findViolation(
                                 new DataLocator(ring, members, keyspace.replication(), table), node, owned)
                         .ifPresent(tally::addViolation));
-                if (disk.damage().isPresent()) {
+                if (ring.damageOf(ring.node(node)).isPresent()) {
                     tally.skip(node + " has a corrupt table");
                 } else {
                     tally.addExamined(tables.size());

@@ -199,8 +199,8 @@ final class KeyCopy {
         /** Explains values that are gone after a restart, although the crash alone cannot have lost them. */
         private void addDurableLoss(StoredValues durable) {
             var damage = store.availability()
-                    .unreadableCause()
-                    .map(file -> "the table is quarantined: " + file.getMessage())
+                    .quarantineReason()
+                    .map(reason -> "the table is quarantined: " + reason)
                     .or(() -> stored.corruptSSTables().stream().findFirst().map(id -> "SSTable " + id + " is corrupt"));
             boolean hasOnlyTombstones = durable.without(durable.tombstones()).isEmpty();
             if (damage.isEmpty() && hasOnlyTombstones) {

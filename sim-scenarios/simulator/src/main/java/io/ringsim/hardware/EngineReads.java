@@ -25,14 +25,14 @@ final class EngineReads {
 
     private EngineReads() {}
 
-    /** Returns the stored copy of a partition, with its tombstones, or empty if the table is quarantined or corrupt. */
+    /** Returns the stored copy of a partition, with its tombstones, or empty if the table is quarantined, corrupt or incomplete there. */
     static Optional<Partition> readCopy(StorageEngine engine, PartitionId partition) throws IOException {
         var store = engine.tables().latest(partition.table());
         if (store.isEmpty() || store.get().availability().isDropped()) {
             return Optional.of(Partition.empty(partition.key()));
         }
         try {
-            return store.get().availability().unreadableCause().isPresent()
+            return store.get().quarantineCause().isPresent()
                     ? Optional.empty()
                     : Optional.of(store.get().readUnpurged(partition.key()));
         } catch (CorruptFileException corrupt) {

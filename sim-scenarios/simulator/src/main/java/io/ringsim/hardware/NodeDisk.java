@@ -5,12 +5,15 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The disk of a simulated node, with methods to inspect it and to inject faults. The disk survives crashes and restarts
@@ -54,8 +57,12 @@ public interface NodeDisk {
     /** {@return the part of the disk that holds the size-only tables} */
     SizedNodeDisk sized();
 
-    /** {@return a description of the first file found corrupt on reading, or empty if there is none} */
-    Optional<String> damage();
+    /**
+     * {@return a description of the first table that is quarantined or incomplete, or empty if there is none}
+     *
+     * @param ranges returns the ranges of a keyspace in which an incomplete table counts
+     */
+    Optional<String> damage(Function<String, List<TokenRange>> ranges);
 
     /**
      * Called when the node's process has ended.

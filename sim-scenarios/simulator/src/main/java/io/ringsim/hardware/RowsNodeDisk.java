@@ -14,6 +14,7 @@ import io.ringsim.hardware.DiskFaultHistory.Cause;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.LocalStore;
@@ -41,6 +42,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
@@ -401,7 +403,7 @@ public final class RowsNodeDisk implements NodeDisk {
             throws IOException {
         boolean isServed = opened.tables()
                 .find(table)
-                .filter(store -> store.availability().unreadableCause().isEmpty()
+                .filter(store -> store.quarantineCause().isEmpty()
                         && !store.availability().isDropped())
                 .isPresent();
         try {
@@ -458,23 +460,17 @@ public final class RowsNodeDisk implements NodeDisk {
     }
 
     @Override
-    public Optional<String> damage() {
-        return readOrOpenInPlace(RowsNodeDisk::firstCorruption)
-                .flatMap(corruption -> corruption.map(CorruptFileException::getMessage));
-    }
-
-    /** Returns whether the running store has quarantined the table. */
-    public boolean isQuarantined(TableId table) {
-        return runningEngine()
-                .flatMap(opened -> opened.tables().find(table))
-                .flatMap(TableStore::quarantineCause)
-                .isPresent();
-    }
-
-    private static Optional<CorruptFileException> firstCorruption(StorageEngine opened) {
-        return opened.tables().all().stream()
-                .flatMap(table -> table.availability().unreadableCause().stream())
-                .findFirst();
+    public Optional<String> damage(Function<String, List<TokenRange>> ranges) {
+        return readOrOpenInPlace(opened -> opened.tables().all().stream()
+                        .flatMap(table -> table
+                                .availability()
+                                .quarantineReason()
+                                .or(() -> table.availability()
+                                        .incompleteReason(
+                                                ranges.apply(table.table().id().keyspace())))
+                                .stream())
+                        .findFirst())
+                .flatMap(reason -> reason);
     }
 
     @Override

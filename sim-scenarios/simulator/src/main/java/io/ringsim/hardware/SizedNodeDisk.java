@@ -7,6 +7,7 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
@@ -19,8 +20,10 @@ import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStorage;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A node disk that tracks only table sizes. All writes are durable immediately. */
@@ -117,7 +120,7 @@ public final class SizedNodeDisk implements NodeDisk {
 
     /** Returns empty, because a size-only disk has no files. */
     @Override
-    public Optional<String> damage() {
+    public Optional<String> damage(Function<String, List<TokenRange>> ranges) {
         return Optional.empty();
     }
 

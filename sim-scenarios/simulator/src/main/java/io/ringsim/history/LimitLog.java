@@ -1,6 +1,5 @@
 package io.ringsim.history;
 
-import io.ringsim.data.TableId;
 import io.ringsim.history.Limit.Kind;
 import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Measurements.CreditWait;
@@ -22,6 +21,7 @@ import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.Recovery;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.TableShape;
 import io.ringsim.streaming.Pacer;
@@ -64,8 +64,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     /** The index of each flow's last entry in {@link #creditWaits}. */
     private final Map<Pacer.Flow, Integer> lastWaitIndexes = new HashMap<>();
 
-    /** The times at which a refetch began to wait for the writes in progress. */
-    private final List<Duration> refetchTimes = new ArrayList<>();
+    /** The times at which a fill began to wait for the writes in progress. */
+    private final List<Duration> fillTimes = new ArrayList<>();
 
     LimitLog(RingInspector ring, LoadLog load, FaultHistory faults) {
         this.faults = faults;
@@ -140,8 +140,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     }
 
     @Override
-    public void beforeRefetch(NodeId node, TableId table) {
-        refetchTimes.add(ring.now());
+    public void beforeFill(NodeId node, Recovery.BeginFill fill) {
+        fillTimes.add(ring.now());
     }
 
     /** Returns an unmodifiable view of the waits of all senders for credit. */
@@ -214,9 +214,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 .request(Request.class)
                 .map(request -> request.fixedDelay(ring.settings().operations()))
                 .orElse(Duration.ZERO);
-        for (var refetch : refetchTimes) {
-            boolean isDuring = refetch.compareTo(operation.startedAt()) >= 0
-                    && refetch.compareTo(operation.endedAt().orElse(refetch)) <= 0;
+        for (var fill : fillTimes) {
+            boolean isDuring = fill.compareTo(operation.startedAt()) >= 0
+                    && fill.compareTo(operation.endedAt().orElse(fill)) <= 0;
             if (isDuring && operation.hasRequestType(Repair.class)) {
                 fixedDelay = fixedDelay.plus(ring.settings().operations().batchlogTimeout());
             }

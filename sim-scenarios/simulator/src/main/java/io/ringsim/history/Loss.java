@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  *     time of the event if there were none
  * @param unsyncedSince the time from which stored writes need not have been fsynced at a {@link Kind#POWER_LOSS}: 1.5
  *     periods before it, or before the faults that held up the fsync
- * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed, or a {@link Kind#REFETCH} has emptied
+ * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed, or a {@link Kind#BIT_ROT} has emptied
  * @param lostPaxosState the keys whose Paxos state a {@link Kind#POWER_LOSS} has changed
  * @param lostHints the hints that were in the hints table before the event, and not after it
  * @param keptHints the hints that were in the hints table after the event
@@ -48,8 +48,8 @@ public record Loss(
 
         /** The disk was replaced with an empty one. */
         DISK_LOSS,
-        /** A repair set aside all SSTables of a corrupt table. */
-        REFETCH
+        /** A repair began to fill the ranges that a corrupt SSTable had made incomplete. */
+        BIT_ROT
     }
 
     /**
@@ -74,7 +74,7 @@ public record Loss(
 
     /** Returns whether the event has taken the node's whole copy of a partition. */
     public boolean hasEmptied(PartitionId partition) {
-        return kind == Kind.DISK_LOSS || (kind == Kind.REFETCH && copies.containsKey(partition));
+        return kind == Kind.DISK_LOSS || (kind == Kind.BIT_ROT && copies.containsKey(partition));
     }
 
     /** Describes the event: {@code n2 lost power at 1m5s}. */
@@ -84,7 +84,7 @@ public record Loss(
             case STOP -> " stopped";
             case POWER_LOSS -> " lost power";
             case DISK_LOSS -> " lost its disk";
-            case REFETCH -> " set aside a corrupt table";
+            case BIT_ROT -> " began to fill the ranges of a corrupt SSTable";
         };
         return node + event + " at " + Amounts.timestamp(at);
     }

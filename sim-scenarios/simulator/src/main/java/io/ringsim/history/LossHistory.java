@@ -4,13 +4,13 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
-import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeData;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.Shutdown;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Recovery;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,16 +142,20 @@ public final class LossHistory {
                 /* keptHints= */ List.of()));
     }
 
-    /** Records that a node loses its copies of the partitions that clients have written to a table. */
-    void beforeRefetch(NodeId node, TableId table) {
+    /** Records that a node has lost its copies of the written partitions in incomplete ranges, which it has not served since. */
+    void beforeFill(NodeId node, Recovery.BeginFill fill) {
         var copies = new TreeMap<PartitionId, Loss.Copy>();
         for (var partition : partitions) {
-            if (partition.table().withoutIncarnation().equals(table.withoutIncarnation())) {
+            boolean isInTable =
+                    partition.table().withoutIncarnation().equals(fill.table().withoutIncarnation());
+            if (isInTable
+                    && fill.ranges().stream()
+                            .anyMatch(range -> range.contains(partition.key().token()))) {
                 copies.put(partition, new Loss.Copy(Optional.empty(), Optional.empty(), /* isOnAllOthers= */ false));
             }
         }
         var now = ring.now();
-        losses.add(new Loss(node, Loss.Kind.REFETCH, now, now, now, copies, new TreeSet<>(), List.of(), List.of()));
+        losses.add(new Loss(node, Loss.Kind.BIT_ROT, now, now, now, copies, new TreeSet<>(), List.of(), List.of()));
     }
 
     private void recordLoss(

@@ -1,7 +1,6 @@
 package io.ringsim.history;
 
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.data.TableId;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationKind.Effect;
@@ -12,6 +11,7 @@ import io.ringsim.process.Shutdown;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
+import io.ringsim.spi.Recovery;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
@@ -200,7 +200,7 @@ public final class RunHistory implements RingObserver {
     }
 
     @Override
-    public void beforeRefetch(NodeId node, TableId table) {
-        losses.beforeRefetch(node, table);
+    public void beforeFill(NodeId node, Recovery.BeginFill fill) {
+        losses.beforeFill(node, fill);
     }
 }

@@ -10,6 +10,7 @@ import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.Trace;
@@ -145,4 +146,18 @@ public interface RingInspector {
 
     /** Returns the CPU cost of the sections of a table that one node now streams to another. */
     NodeCpu.StreamCost streamCost(NodeId sender, NodeId receiver, TableId table);
+
+    /** Returns why a node does not serve a table in one of its ranges. All ranges count for a node that is down. */
+    default Optional<String> damageOf(NodeInspector node) {
+        var minimum = design().partitioner().minimum();
+        var state = peekState(node).filter(known -> known.ring().isMember(node.id()));
+        return node.disk()
+                .damage(name -> state.stream()
+                        .flatMap(known -> known.keyspaces().stream())
+                        .filter(keyspace -> keyspace.name().equals(name))
+                        .map(keyspace -> keyspace.replication()
+                                .rangesOf(state.orElseThrow().ring(), node.id()))
+                        .findFirst()
+                        .orElse(List.of(new TokenRange(minimum, minimum))));
+    }
 }

@@ -1,11 +1,11 @@
 package io.ringsim.process;
 
-import io.ringsim.data.TableId;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.Recovery;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.streaming.Pacer;
 import java.time.Duration;
@@ -72,8 +72,8 @@ public interface RingObserver {
     /** Called before the disk of a stopped node is replaced with an empty one. */
     default void beforeDiskLoss(NodeInspector node) {}
 
-    /** Called before a node sets aside all SSTables of a corrupt table, to fetch its rows from the other replicas. */
-    default void beforeRefetch(NodeId node, TableId table) {}
+    /** Called before a node begins to fill its incomplete ranges from the other replicas. */
+    default void beforeFill(NodeId node, Recovery.BeginFill fill) {}
 
     /** Called when a sender gets the credit for which it has waited for the given time. */
     default void onCreditWait(Duration now, Pacer.Flow flow, Duration time) {}

@@ -34,6 +34,7 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.Recovery;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.streaming.Streamer;
@@ -493,12 +494,9 @@ public final class RunningNode implements NodeInspector {
         ring.beforeWork(this);
         if (command instanceof Maintenance.SetAside setAside) {
             oldCopies.add(ring.now(), setAside);
-        } else if (command instanceof Maintenance.Refetch refetch
-                && refetch.phase() == Maintenance.Refetch.Phase.BEGIN) {
-            var table = refetch.table().orElseThrow().id();
-            if (disk instanceof RowsNodeDisk rows && rows.isQuarantined(table)) {
-                ring.beforeRefetch(id, table);
-            }
+        } else if (command instanceof Maintenance.Recover recover
+                && recover.step() instanceof Recovery.BeginFill fill) {
+            ring.beforeFill(id, fill);
         }
     }
 

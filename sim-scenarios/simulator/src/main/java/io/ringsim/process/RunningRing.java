@@ -38,6 +38,7 @@ import io.ringsim.setup.Shortcut;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.Recovery;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.TableLayout;
 import io.ringsim.streaming.Pacer;
@@ -298,8 +299,8 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         return processes.nodeOf(actor);
     }
 
-    void beforeRefetch(NodeId node, TableId table) {
-        listeners.forEach(listener -> listener.beforeRefetch(node, table));
+    void beforeFill(NodeId node, Recovery.BeginFill fill) {
+        listeners.forEach(listener -> listener.beforeFill(node, fill));
     }
 
     /** Creates an empty disk for a new node, or for one that loses its disk, and notifies the observers. */

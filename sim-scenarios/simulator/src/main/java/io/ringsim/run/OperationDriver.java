@@ -350,7 +350,7 @@ final class OperationDriver implements RingObserver {
     /** Repairs the replicas that an attempt has found corrupt, if a repair can restore them in this profile. */
     private void maybeRepairCorruptReplicas(TrackedOperation attempt, List<TrackedOperation> repairs) {
         var failure = attempt.outcome().flatMap(Outcome::failure).orElse(null);
-        boolean canRepair = ring.settings().operations().rules().has(Improvement.REFETCHES_CORRUPT_TABLES);
+        boolean canRepair = ring.settings().operations().rules().has(Improvement.SALVAGES_CORRUPT_TABLES);
         if (failure == null || failure.cause() != Operation.Cause.CORRUPT_REPLICA || !canRepair) {
             return;
         }

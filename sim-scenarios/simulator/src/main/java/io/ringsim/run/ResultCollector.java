@@ -64,8 +64,8 @@ final class ResultCollector {
                 var remedy = "add the step { do: replace, dead: " + node.id() + " }";
                 warnings.add(Warning.of(WarningKind.EMPTY_DISK, message, remedy, node.id()));
             }
-            if (node.isRunning() && node.isPresent() && node.disk().damage().isPresent()) {
-                var message = node + " ends with a corrupt table, and answers no read of it";
+            if (node.isRunning() && node.isPresent() && ring.damageOf(node).isPresent()) {
+                var message = node + " ends with a corrupt table, and answers no read of the damaged ranges";
                 warnings.add(Warning.of(
                         WarningKind.CORRUPT_TABLE, message, "repair all its ranges, or replace it", node.id()));
             }

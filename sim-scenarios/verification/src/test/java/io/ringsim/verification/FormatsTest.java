@@ -40,7 +40,7 @@ class FormatsTest {
             Map.entry("GreetingSerializer", List.of("host.cluster.HostGreeting")),
             Map.entry("HostNetwork", List.of()),
             Map.entry("KeyRequests", List.of("data.Mutation")),
-            Map.entry("Manifest", List.of("spi.Snapshots$OldCopy")),
+            Map.entry("Manifest", List.of("spi.Snapshots$OldCopy", "storage.table.IncompleteRanges")),
             Map.entry("NodeRecordFile", List.of("spi.NodeRecord")),
             Map.entry("PacketCodec", List.of()),
             Map.entry("PaxosTask", List.of("coordinator.PaxosTask$Stored")),

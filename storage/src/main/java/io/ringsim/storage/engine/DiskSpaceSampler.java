@@ -65,8 +65,8 @@ final class DiskSpaceSampler {
             bytes += table.diskBytes();
             sstables += table.liveSSTables().size();
             table.availability()
-                    .unreadableCause()
-                    .ifPresent(corrupt -> quarantined.put(table.table().id(), String.valueOf(corrupt.getMessage())));
+                    .quarantineReason()
+                    .ifPresent(reason -> quarantined.put(table.table().id(), reason));
         }
         var sample = space;
         return new StoreMetrics(
@@ -77,6 +77,7 @@ final class DiskSpaceSampler {
                 memory.usedBytes(),
                 work.totals(),
                 quarantined,
+                tables.salvage().hintLosses(),
                 replayReport.corrupt());
     }
 }

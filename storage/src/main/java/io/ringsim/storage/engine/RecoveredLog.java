@@ -17,6 +17,7 @@ import io.ringsim.storage.disk.WriteBehind;
 import io.ringsim.storage.table.CommitLogAccess;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +33,14 @@ final class RecoveredLog implements CommitLogAccess {
     /** Whether the disk has been too full for a step of the recovery. */
     private boolean isFull;
 
+    /** The tables whose mutations are not replayed. It is fixed before the replay, during which a salvage may end. */
+    private List<TableStore> skipped = List.of();
+
     /** Whether the old segments wait for the flush of their mutations. */
     private boolean isDiscardPending;
 
     /**
-     * Replays the log and opens it for writes. The old segments are kept if any table is quarantined. On a full disk, they are
+     * Replays the log and opens it for writes. The old segments are kept if a table does not accept the replay. On a full disk, they are
      * kept until {@link #discardIfFlushed} succeeds.
      */
     ReplayReport recover(
@@ -47,12 +51,13 @@ final class RecoveredLog implements CommitLogAccess {
             EngineSettings settings,
             WriteBehind writeBehind)
             throws IOException {
+        skipped = tables.all().stream().filter(store -> !store.acceptsReplay()).toList();
         var report = LogReplay.replay(
                 disk,
                 directory,
                 settings.commitLog(),
                 partitioner,
-                table -> tables.find(table).flatMap(RecoveredLog::flushedPositions),
+                table -> tables.find(table).flatMap(this::flushedPositions),
                 (mutation, position) -> apply(mutation, position, disk, tables, settings));
         var openLog = CommitLog.open(disk, directory, settings.commitLog(), highestKnownPosition(tables), writeBehind);
         openLog.setSegmentInUseCheck(segment -> tables.all().stream().anyMatch(store -> store.needsSegment(segment)));
@@ -61,8 +66,12 @@ final class RecoveredLog implements CommitLogAccess {
             // Creates the first segment. An open store always has one, so a host can detect that segments were deleted.
             Reserve.use(disk, openLog::discardReplayed);
         }
-        // The mutations of a quarantined table were not replayed, so the old segments may go only if all tables flush.
-        isDiscardPending = flushAll(disk, tables);
+        for (var store : tables.all()) {
+            if (store.memtableBytes() > 0) {
+                runToleratingFullDisk(disk, store::flushNow);
+            }
+        }
+        isDiscardPending = skipped.isEmpty();
         runToleratingFullDisk(disk, () -> discardIfFlushed(disk, tables));
         return report;
     }
@@ -90,9 +99,9 @@ final class RecoveredLog implements CommitLogAccess {
         }
     }
 
-    /** Returns the log positions whose mutations the table has in SSTables, or empty if the table is quarantined. */
-    private static Optional<FlushedPositions> flushedPositions(TableStore store) {
-        return store.quarantineCause().isPresent()
+    /** Returns the log positions whose mutations the table has in SSTables, or empty if the table is skipped. */
+    private Optional<FlushedPositions> flushedPositions(TableStore store) {
+        return skipped.contains(store)
                 ? Optional.empty()
                 : Optional.of(FlushedPositions.NOTHING.union(CommitLogPosition.NONE, store.flushedPosition()));
     }
@@ -102,7 +111,7 @@ final class RecoveredLog implements CommitLogAccess {
         lastReplayed = position;
         for (var update : mutation.updates()) {
             var store = tables.find(update.table()).orElse(null);
-            if (store == null || store.quarantineCause().isPresent()) {
+            if (store == null || skipped.contains(store)) {
                 continue;
             }
             store.apply(update.partition(), position);
@@ -121,19 +130,6 @@ final class RecoveredLog implements CommitLogAccess {
             }
         }
         return highest;
-    }
-
-    /** Flushes all tables. Returns false if a table is quarantined, in which case the old segments must be kept. */
-    private boolean flushAll(Disk disk, Tables tables) throws IOException {
-        boolean isComplete = true;
-        for (var store : tables.all()) {
-            if (store.quarantineCause().isPresent()) {
-                isComplete = false;
-            } else if (store.memtableBytes() > 0) {
-                runToleratingFullDisk(disk, store::flushNow);
-            }
-        }
-        return isComplete;
     }
 
     CommitLog log() {

@@ -24,6 +24,7 @@ import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
 import io.ringsim.storage.table.PurgeBounds;
 import io.ringsim.storage.table.ResourceLimits;
+import io.ringsim.storage.table.SalvageContext;
 import io.ringsim.storage.table.TableContext;
 import io.ringsim.storage.table.TableStore;
 import java.io.Closeable;
@@ -137,6 +138,7 @@ public final class StorageEngine implements Closeable {
                     new AtomicReference<>(any -> false), // until keepTombstonesWhile, no table awaits streams
                     settings.purgesAfterRepair(),
                     new AtomicReference<>(any -> PurgeBounds.Replication.LOCAL),
+                    new SalvageContext(settings.salvagesCorruptTables()),
                     new DiskWorkMetrics(clock),
                     writing,
                     settings.limits());

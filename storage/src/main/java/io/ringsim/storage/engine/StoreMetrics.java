@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param tableBytes the size of all tables on disk
  * @param memtableBytes the size of all memtables
  * @param quarantined the tables that reject reads because of corruption, each with the reason
+ * @param hintLosses how often a corrupt file has cost hints
  * @param leftOut the corrupt commit log regions that replay skipped at startup; their writes are lost on this node
  */
 public record StoreMetrics(
@@ -27,6 +28,7 @@ public record StoreMetrics(
         long memtableBytes,
         DiskWorkMetrics.Totals work,
         SortedMap<TableId, String> quarantined,
+        long hintLosses,
         List<ReplayReport.SkippedRegion> leftOut) {
     public StoreMetrics {
         leftOut = List.copyOf(leftOut);

@@ -4,13 +4,16 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.PurgeBounds;
+import io.ringsim.storage.table.SalvageContext;
 import io.ringsim.storage.table.TableContext;
 import io.ringsim.storage.table.TableDroppedException;
 import io.ringsim.storage.table.TableStore;
@@ -29,6 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The table stores of one node. Tables are created and dropped as the schema changes. Operations on several tables
@@ -57,8 +61,10 @@ public final class Tables {
     /** Opens the tables of the schema, and creates those that do not exist on disk. */
     static Tables open(TableContext context, List<TableMetadata> schema) throws IOException {
         var tables = new Tables(context);
+        var versions = Inventory.read(context.disk());
         for (var table : schema) {
-            tables.stores.put(table.id(), TableStore.open(context, table, TableDirectories.pathOf(table.id())));
+            var path = TableDirectories.pathOf(table.id());
+            tables.stores.put(table.id(), TableStore.open(context, table, path, versions.getOrDefault(path, 0L)));
         }
         return tables;
     }
@@ -122,18 +128,41 @@ public final class Tables {
         return store;
     }
 
-    /** Returns the latest refetch of the table whose rows or Paxos state a query reads, or 0 if there was none. */
-    public long refetchIdFor(PartitionQuery query) {
+    /**
+     * Returns the latest loss of the table whose rows or Paxos state a query reads, or 0 if there was none.
+     *
+     * @throws IOException if that table is incomplete at the key, so that the replica must not vote either
+     */
+    public long lossIdFor(PartitionQuery query) throws IOException {
         var candidates = query.table().equals(LocalStore.PAXOS.id())
                 ? stores
                 : stores.subMap(query.table(), true, query.table(), true);
         for (var store : candidates.values()) {
-            long id = store.availability().refetchId();
+            long id = store.availability().lossId();
             if (id != 0 && LocalStore.readsStateOf(query, store.table().id())) {
+                store.availability().checkComplete(query.key().token());
                 return id;
             }
         }
         return 0;
+    }
+
+    public SalvageContext salvage() {
+        return context.salvage();
+    }
+
+    /** Lets the tables salvage corrupt SSTables if a durable node record has format 2, which no earlier release opens. */
+    public void maybeAllowSalvage(NodeRecord saved) {
+        if (saved.metadata().format() > RingFormat.FIRST) {
+            context.salvage().allow(all());
+        }
+    }
+
+    /** Verifies the SSTables of a keyspace and of the Paxos state, and salvages the corrupt ones. */
+    public void scrub(String keyspace, Io.Outcome<? super Long> then) {
+        var tables = Stream.concat(inKeyspace(keyspace).stream(), find(LocalStore.PAXOS.id()).stream())
+                .toList();
+        SequentialTableRunner.run(tables, (table, next) -> table.salvage().scrub(next), then);
     }
 
     /** Returns the tables of a keyspace, excluding dropped tables. */
@@ -149,10 +178,7 @@ public final class Tables {
                 .toList();
     }
 
-    /**
-     * Records in the inventory which table directories have SSTables. A quarantined table is not recorded, because the
-     * operator may repair such a table by moving its directory away.
-     */
+    /** Records in the inventory which table directories have SSTables. */
     void updateInventory(Inventory inventory) throws IOException {
         var versions = new TreeMap<String, Long>();
         stores.forEach((id, store) ->

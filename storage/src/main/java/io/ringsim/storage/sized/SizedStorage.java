@@ -145,7 +145,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessageEquals(Check.SNAPSHOTS, this::expireSnapshots)
                 .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
-                .onMessage(Maintenance.Refetch.class, this::onRefetch)
+                .onMessage(Maintenance.Recover.class, recover -> replyDone(recover.replyTo()))
                 .onMessage(Maintenance.GetRepairState.class, this::onGetRepairState)
                 .onMessage(Maintenance.RecordRepair.class, repair -> replyDone(repair.replyTo()))
                 .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken)
@@ -199,12 +199,6 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 DiskQueue.nanosFor(write.length(), settings.writeBytesPerSecond()),
                 write.replyTo(),
                 new StreamStore.ChunkWritten());
-        return this;
-    }
-
-    /** A size-only table has no content that could be corrupt. */
-    private Behavior<LocalStore.Command> onRefetch(Maintenance.Refetch refetch) {
-        refetch.replyTo().tell(new Maintenance.CorruptTables(List.of()));
         return this;
     }
 

@@ -45,7 +45,7 @@ final class DataFile implements Closeable {
     private final Compression compression;
     private final ChunkTable table;
 
-    private DataFile(FileView file, Compression compression, ChunkTable table) {
+    DataFile(FileView file, Compression compression, ChunkTable table) {
         this.file = file;
         this.compression = compression;
         this.table = table;

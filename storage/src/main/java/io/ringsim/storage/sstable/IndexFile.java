@@ -11,6 +11,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An open {@link Component#INDEX} file. Thread-safe.
@@ -226,6 +228,22 @@ final class IndexFile implements Closeable {
             throw Header.corrupt(file.path(), offset, "an index piece has an invalid length of " + length + " bytes");
         }
         return readPiece(COLUMNS, offset, length + MIN_PIECE, buffers);
+    }
+
+    /** Returns the keys of a block by the positions of their partitions. Reads no column index. */
+    SortedMap<Long, Key> keysByPosition(int block) throws IOException {
+        var keys = new TreeMap<Long, Key>();
+        var body = readBlock(block, new ReadBuffers());
+        try {
+            for (long position = body.getLong(); body.hasRemaining(); ) {
+                keys.put(position, Key.of(partitioner, Varint.getBytes(body)));
+                position += readPartitionSize(body, position);
+                Varint.get(body); // Skip the offset of the column index.
+            }
+            return keys;
+        } catch (MalformedException cause) {
+            throw corrupt(block, cause);
+        }
     }
 
     /** The visitor of the entries of an index. */

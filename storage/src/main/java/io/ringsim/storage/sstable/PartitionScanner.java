@@ -35,11 +35,20 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
     private @Nullable Key lastKey;
 
     PartitionScanner(DataFile file, TableMetadata table, Partitioner partitioner, List<SSTableSection> sections) {
+        this(file, new DataCursor(file, new ReadBuffers()), table, partitioner, sections);
+    }
+
+    PartitionScanner(
+            DataFile file,
+            DataCursor cursor,
+            TableMetadata table,
+            Partitioner partitioner,
+            List<SSTableSection> sections) {
         this.file = file;
         this.table = table;
         this.partitioner = partitioner;
         this.sections = sections.iterator();
-        this.cursor = new DataCursor(file, new ReadBuffers());
+        this.cursor = cursor;
     }
 
     @Override
@@ -71,6 +80,12 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** Moves past the partition returned last, and returns the offset at which it ends. */
+    long endOfPartition() {
+        finishPartition();
+        return partitionStart;
     }
 
     /** Returns the current offset in the uncompressed data, in bytes. */

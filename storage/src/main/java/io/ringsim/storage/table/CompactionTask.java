@@ -73,6 +73,8 @@ final class CompactionTask implements Closeable {
      * @param inputs the SSTables to merge; their references must be held until the compaction is closed
      */
     CompactionTask(TableStore store, List<SSTableReader> inputs, Scope scope) throws IOException {
+        store.availability()
+                .checkNotQuarantined(); // A tombstone may shadow data of an SSTable that could not be opened.
         this.store = store;
         this.inputs = List.copyOf(inputs);
         this.scope = scope;
@@ -116,8 +118,11 @@ final class CompactionTask implements Closeable {
         return scope;
     }
 
-    /** Throws if the old copy of an input has changed since the start. Returns true, to serve as an {@link Io.Task}. */
-    boolean requireCurrent() throws Outdated {
+    /** Throws if an input was salvaged, or its old copy has changed. Returns true, to serve as an {@link Io.Task}. */
+    boolean requireCurrent() throws IOException {
+        for (var input : inputs) {
+            store.availability().checkNotSalvaged(input);
+        }
         if (!oldCopiesAtStart.equals(inputs.stream().map(SSTableReader::oldCopy).toList())) {
             throw new Outdated();
         }

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Bytes;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
+import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.Snapshots.OldCopy;
 import io.ringsim.storage.commitlog.CommitLogPosition;
@@ -33,7 +34,8 @@ import java.util.TreeMap;
  * next GENERATION
  * GENERATION              one line for each live SSTable
  * old COPY                one line for each SSTable with ranges that are set aside: its {@link OldCopy}, in hexadecimal
- * refetch ID INCOMPLETE   the latest {@link Refetch}, if there was one
+ * refetch ID INCOMPLETE   the id of the latest loss, if there was one, and whether any range is incomplete
+ * incomplete RANGES       the {@link IncompleteRanges}, in hexadecimal. Format 1 lacks the line, and means all ranges
  * repairs TIMES           the {@link RepairTimes}, in hexadecimal, if the table records repairs
  * crc CHECKSUM            the CRC32C of all preceding lines, in hexadecimal
  * </pre>
@@ -50,24 +52,14 @@ record Manifest(
         CommitLogPosition flushed,
         long nextGeneration,
         SortedMap<Long, List<TokenRange>> oldCopies,
-        Refetch refetch,
+        IncompleteRanges incomplete,
         RepairTimes repairTimes) {
-    /**
-     * A replacement of all SSTables of a corrupt table with the data of the other replicas.
-     *
-     * @param id a generation that no SSTable has; 0 for {@link #NONE}
-     * @param isIncomplete whether the data has yet to arrive, so that the table must not be read
-     */
-    record Refetch(long id, boolean isIncomplete) {
-        static final Refetch NONE = new Refetch(0, false);
-    }
-
     static final Manifest EMPTY = new Manifest(
             List.of(),
             CommitLogPosition.NONE,
             /* nextGeneration= */ 1,
             Collections.emptySortedMap(),
-            Refetch.NONE,
+            IncompleteRanges.NONE,
             RepairTimes.NONE);
 
     private static final String NAME = "manifest";
@@ -90,21 +82,21 @@ record Manifest(
             liveIds.add(sstable.id());
             copies.put(sstable.id().generation(), sstable.oldCopy());
         }
-        return new Manifest(liveIds, flushed, nextGeneration, oldCopies, refetch, repairTimes).withOldCopies(copies);
+        return new Manifest(liveIds, flushed, nextGeneration, oldCopies, incomplete, repairTimes).withOldCopies(copies);
     }
 
     Manifest withOldCopies(SortedMap<Long, List<TokenRange>> byGeneration) {
         var copies = new TreeMap<>(byGeneration);
         copies.values().removeIf(List::isEmpty);
-        return new Manifest(sstables, flushed, nextGeneration, copies, refetch, repairTimes);
+        return new Manifest(sstables, flushed, nextGeneration, copies, incomplete, repairTimes);
     }
 
-    Manifest withRefetch(Refetch next) {
+    Manifest withIncomplete(IncompleteRanges next) {
         return new Manifest(sstables, flushed, nextGeneration, oldCopies, next, repairTimes);
     }
 
     Manifest withRepairTimes(RepairTimes times) {
-        return new Manifest(sstables, flushed, nextGeneration, oldCopies, refetch, times);
+        return new Manifest(sstables, flushed, nextGeneration, oldCopies, incomplete, times);
     }
 
     List<TokenRange> oldCopyOf(SSTableId sstable) {
@@ -118,26 +110,29 @@ record Manifest(
                 position.compareTo(flushed) > 0 ? position : flushed,
                 nextGeneration,
                 oldCopies,
-                refetch,
+                incomplete,
                 repairTimes);
     }
 
     /** Returns a copy whose next generation is the higher of the current and the given generation. */
     Manifest withNextGeneration(long generation) {
-        return new Manifest(sstables, flushed, Math.max(nextGeneration, generation), oldCopies, refetch, repairTimes);
+        return new Manifest(
+                sstables, flushed, Math.max(nextGeneration, generation), oldCopies, incomplete, repairTimes);
     }
 
     /** Reads the manifest of a table directory. Returns empty if the file does not exist. */
-    static Optional<Manifest> read(Disk disk, String directory) throws IOException {
+    static Optional<Manifest> read(Disk disk, String directory, Token minimum) throws IOException {
         var path = directory + "/" + NAME;
         if (!disk.exists(path)) {
             return Optional.empty();
         }
-        return Optional.of(
-                parse(path, new String(WholeFiles.read(disk, path, 0, MAX_BYTES, REMEDY), StandardCharsets.US_ASCII)));
+        return Optional.of(parse(
+                path,
+                new String(WholeFiles.read(disk, path, 0, MAX_BYTES, REMEDY), StandardCharsets.US_ASCII),
+                minimum));
     }
 
-    private static Manifest parse(String path, String text) throws CorruptFileException {
+    private static Manifest parse(String path, String text, Token minimum) throws CorruptFileException {
         int crcLineStart = text.lastIndexOf("crc ");
         if (!text.startsWith(FIRST_LINE + "\n") || crcLineStart < 0) {
             throw corrupt(path, "not a manifest, or an unsupported format version");
@@ -146,13 +141,13 @@ record Manifest(
             throw corrupt(path, "checksum mismatch");
         }
         try {
-            return parseLines(text.substring(0, crcLineStart).lines().toList());
+            return parseLines(text.substring(0, crcLineStart).lines().toList(), minimum);
         } catch (IndexOutOfBoundsException | IllegalArgumentException | UnreadableException malformed) {
             throw new CorruptFileException(path, 0, "malformed content", REMEDY, malformed);
         }
     }
 
-    private static Manifest parseLines(List<String> lines) throws UnreadableException {
+    private static Manifest parseLines(List<String> lines, Token minimum) throws UnreadableException {
         var flushedWords = lines.get(1).split(" ", -1);
         var nextWords = lines.get(2).split(" ", -1);
         var ids = lines.subList(3, lines.size()).stream()
@@ -161,7 +156,7 @@ record Manifest(
                 .toList();
 
         var oldCopies = new TreeMap<Long, List<TokenRange>>();
-        var refetch = Refetch.NONE;
+        var incomplete = IncompleteRanges.NONE;
         var repairTimes = RepairTimes.NONE;
         for (var line : lines) {
             var words = line.split(" ", -1);
@@ -169,14 +164,19 @@ record Manifest(
                 var copy = CODEC.read(OldCopy.class, HexFormat.of().parseHex(words[1]));
                 oldCopies.put(copy.generation(), copy.ranges());
             } else if (words[0].equals("refetch")) {
-                refetch = new Refetch(Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
+                var ranges = Boolean.parseBoolean(words[2])
+                        ? List.of(new TokenRange(minimum, minimum))
+                        : List.<TokenRange>of();
+                incomplete = new IncompleteRanges(Long.parseLong(words[1]), ranges, List.of());
+            } else if (words[0].equals("incomplete")) {
+                incomplete = CODEC.read(IncompleteRanges.class, HexFormat.of().parseHex(words[1]));
             } else if (words[0].equals("repairs")) {
                 repairTimes = CODEC.read(RepairTimes.class, HexFormat.of().parseHex(words[1]));
             }
         }
 
         var flushed = new CommitLogPosition(Long.parseLong(flushedWords[1]), Integer.parseInt(flushedWords[2]));
-        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies, refetch, repairTimes);
+        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies, incomplete, repairTimes);
     }
 
     private static CorruptFileException corrupt(String path, String problem) {
@@ -217,8 +217,12 @@ record Manifest(
             var serialized = HexFormat.of().formatHex(CODEC.write(new OldCopy(copy.getKey(), copy.getValue())));
             body.append("old ").append(serialized).append('\n');
         }
-        if (!refetch.equals(Refetch.NONE)) {
-            body.append("refetch " + refetch.id() + " " + refetch.isIncomplete() + "\n");
+        if (incomplete.lossId() != 0) {
+            body.append("refetch " + incomplete.lossId() + " "
+                    + !incomplete.ranges().isEmpty() + "\n");
+        }
+        if (!incomplete.ranges().isEmpty()) {
+            body.append("incomplete " + HexFormat.of().formatHex(CODEC.write(incomplete)) + "\n");
         }
         if (!repairTimes.spans().isEmpty()) {
             body.append("repairs " + HexFormat.of().formatHex(CODEC.write(repairTimes)) + "\n");

@@ -7,6 +7,7 @@ import io.ringsim.data.Rejection;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.Recovery;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.table.RepairTimes.Mark;
 import java.io.IOException;
@@ -140,6 +141,26 @@ public final class PurgeBounds {
         return needsNoRepair()
                 ? OptionalLong.empty()
                 : times().in(ranges).stream().mapToLong(Mark::seconds).min();
+    }
+
+    /**
+     * Returns the parts of the ranges whose tombstones a repair has released. The repair has brought every write to all
+     * replicas that {@link #checkAge} would now reject, and a released tombstone deletes no other write.
+     */
+    List<Recovery.Repaired> repairedIn(List<TokenRange> ranges) {
+        var times = times();
+        var repaired = new ArrayList<Recovery.Repaired>();
+        for (int i = 0; i < times.spans().size() && !needsNoRepair(); i++) {
+            var mark = times.spans().get(i).mark();
+            var span = times.range(i);
+            if (mark.isRepair()
+                    && ranges.stream()
+                            .anyMatch(range -> !range.intersection(span).isEmpty())) {
+                long limit = Math.max(mark.seconds() - ageLimitSeconds(), times.oldestWriteSeconds());
+                repaired.add(new Recovery.Repaired(span, Math.min(limit, mark.seconds())));
+            }
+        }
+        return repaired;
     }
 
     /** Closes the table to the writes that a purge with this bound makes unsafe. Call this before the purge. */

@@ -1,10 +1,14 @@
 package io.ringsim.storage.table;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.ringsim.data.TableMetadata;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.AssertionFailedException;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.sstable.Component;
@@ -12,11 +16,15 @@ import io.ringsim.storage.sstable.SSTableFiles;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class SSTables {
     private static final Logger LOG = LoggerFactory.getLogger(SSTables.class);
 
-    /** The subdirectory for the SSTables that a refetch has set aside. */
+    /** The subdirectory for the corrupt SSTables whose lost ranges are not filled yet. */
     private static final String SET_ASIDE = "corrupt";
 
     private final Disk disk;
@@ -37,29 +45,51 @@ final class SSTables {
     private final List<SSTableId> possiblyListedIds = new ArrayList<>();
 
     private final List<String> indexDirectories;
-    private Manifest manifest;
+    private volatile Manifest manifest;
 
-    private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration, List<String> fileNames) {
+    private @Nullable CorruptFileException corruption;
+
+    /** Whether {@link #manifest} is a substitute for a lost one, and has not been written yet. */
+    private volatile boolean isManifestLost;
+
+    private SSTables(Disk disk, String directory, Manifest manifest, List<String> fileNames) {
         this.indexDirectories = IndexDirectories.findAll(directory, fileNames);
         this.disk = disk;
         this.directory = directory;
         this.manifest = manifest;
-        this.nextGeneration = new AtomicLong(nextGeneration);
+        this.nextGeneration = new AtomicLong(fileNames.stream()
+                .flatMap(name -> SSTableId.ofAnyFile(name).stream())
+                .mapToLong(id -> id.generation() + 1)
+                .reduce(manifest.nextGeneration(), Math::max));
     }
 
-    /** Reads the manifest, or creates it in a new directory, and deletes the SSTable files that it does not list. */
-    static SSTables open(Disk disk, String directory) throws IOException {
+    /**
+     * Reads the manifest, or creates it in a new directory, and deletes the SSTable files that it does not list. Changes
+     * nothing in a directory that has lost a file.
+     *
+     * @param knownVersion the {@linkplain TableStore#version version} that the table is known to have reached, or 0
+     */
+    static SSTables open(TableContext context, String directory, long knownVersion) throws IOException {
+        var disk = context.disk();
         var fileNames = disk.list(directory);
         var completeIds = SSTableFiles.completeIds(fileNames);
-        var storedManifest = Manifest.read(disk, directory);
-        if (storedManifest.isEmpty() && !completeIds.isEmpty()) {
-            throw missingFile(directory, "manifest", "although the directory contains SSTables");
+        Optional<Manifest> storedManifest;
+        try {
+            storedManifest =
+                    Manifest.read(disk, directory, context.partitioner().minimum());
+        } catch (CorruptFileException corrupt) {
+            return withoutManifest(context, directory, knownVersion, corrupt);
+        }
+        if (storedManifest.isEmpty() && (knownVersion > 0 || !completeIds.isEmpty())) {
+            return withoutManifest(
+                    context,
+                    directory,
+                    knownVersion,
+                    missingFile(directory + "/manifest", "although the table had SSTables"));
         }
         var manifest = storedManifest.orElse(Manifest.EMPTY);
-        for (var id : manifest.sstables()) {
-            if (!completeIds.contains(id)) {
-                throw missingFile(directory, id.fileName(Component.TOC), "although the manifest lists its SSTable");
-            }
+        if (!completeIds.containsAll(manifest.sstables())) {
+            return new SSTables(disk, directory, manifest, fileNames);
         }
         if (storedManifest.isPresent()) {
             // The previous process may have ended after it renamed the manifest, but before it fsynced the directory.
@@ -74,11 +104,7 @@ final class SSTables {
         }
         deleteOrphans(disk, directory, completeIds, manifest);
 
-        long nextGeneration = manifest.nextGeneration();
-        for (var id : completeIds) {
-            nextGeneration = Math.max(nextGeneration, id.generation() + 1);
-        }
-        return new SSTables(disk, directory, manifest, nextGeneration, fileNames);
+        return new SSTables(disk, directory, manifest, fileNames);
     }
 
     private static void deleteOrphans(Disk disk, String directory, List<SSTableId> completeIds, Manifest manifest)
@@ -91,35 +117,63 @@ final class SSTables {
         }
     }
 
-    /** Returns an empty set, for a table whose directory is corrupt. */
-    static SSTables none(Disk disk, String directory) {
-        return new SSTables(disk, directory, Manifest.EMPTY, /* nextGeneration= */ 1, List.of());
+    /** Returns all SSTables of the directory. Some may be missing or outdated, so the table is incomplete everywhere. */
+    private static SSTables withoutManifest(
+            TableContext context, String directory, long knownVersion, CorruptFileException cause) throws IOException {
+        var fileNames = context.disk().list(directory);
+        var minimum = context.partitioner().minimum();
+        var substitute = new Manifest(
+                SSTableFiles.completeIds(fileNames),
+                CommitLogPosition.NONE,
+                Math.max(1, knownVersion),
+                Collections.emptySortedMap(),
+                IncompleteRanges.NONE.withLoss(List.of(new TokenRange(minimum, minimum)), context.nowSeconds()),
+                RepairTimes.NONE);
+        var sstables = new SSTables(context.disk(), directory, substitute, fileNames);
+        sstables.corruption = cause;
+        sstables.isManifestLost = true;
+        return sstables;
     }
 
-    private static CorruptFileException missingFile(String directory, String name, String explanation) {
+    private static CorruptFileException missingFile(String path, String explanation) {
         return new CorruptFileException(
-                directory + "/" + name,
+                path,
                 0,
                 "the file is missing, " + explanation,
                 "put it back and restart, or " + CorruptFileException.REBUILD_TABLE);
     }
 
+    /** Opens the listed SSTables, except those that turn out to be corrupt: see {@link #corruption}. */
     List<SSTableReader> openAll(TableMetadata table, Partitioner partitioner) throws IOException {
         var readers = new ArrayList<SSTableReader>();
-        try {
-            for (var id : currentManifest().sstables()) {
+        for (var id : manifest.sstables()) {
+            try {
                 var sstable = SSTableReader.open(disk, directory, id, table, partitioner);
-                sstable.setOldCopy(currentManifest().oldCopyOf(id));
+                sstable.setOldCopy(manifest.oldCopyOf(id));
                 readers.add(sstable);
+            } catch (CorruptFileException corrupt) {
+                corruption = requireNonNullElse(corruption, corrupt);
+            } catch (NoSuchFileException missing) {
+                corruption = requireNonNullElse(
+                        corruption, missingFile(missing.getFile(), "although the manifest lists its SSTable"));
+            } catch (IOException failure) {
+                readers.forEach(SSTableReader::release);
+                throw failure;
             }
-        } catch (IOException failure) {
-            readers.forEach(SSTableReader::release);
-            throw failure;
         }
         return readers;
     }
 
-    synchronized Manifest currentManifest() {
+    /** Returns the first corruption that was found when the table was opened. */
+    Optional<CorruptFileException> corruption() {
+        return Optional.ofNullable(corruption);
+    }
+
+    boolean isManifestLost() {
+        return isManifestLost;
+    }
+
+    Manifest currentManifest() {
         return manifest;
     }
 
@@ -160,6 +214,7 @@ final class SSTables {
             throw failure;
         }
         manifest = next;
+        isManifestLost = false;
         possiblyListedIds.forEach(this::delete);
         possiblyListedIds.clear();
     }
@@ -183,24 +238,13 @@ final class SSTables {
         }
     }
 
-    /** Returns all SSTables that have a file in the directory, including those that could not be opened. */
-    List<SSTableId> listOnDisk() throws IOException {
-        return disk.list(directory).stream()
-                .flatMap(name -> SSTableId.ofFile(name).stream())
-                .distinct()
-                .toList();
-    }
-
-    /** Durably links the files of SSTables into a subdirectory, which keeps them after the SSTables are deleted. */
-    void linkAside(List<SSTableId> ids) throws IOException {
+    /** Durably links the files of an SSTable into a subdirectory, which keeps them after the SSTable is deleted. */
+    void linkAside(SSTableId id) throws IOException {
         var target = directory + "/" + SET_ASIDE;
-        for (var id : ids) {
-            nextGeneration.accumulateAndGet(id.generation() + 1, Math::max); // the manifest may have been lost
-            for (var component : Component.values()) {
-                var name = "/" + id.fileName(component);
-                if (disk.exists(directory + name) && !disk.exists(target + name)) {
-                    disk.link(directory + name, target + name);
-                }
+        for (var component : Component.values()) {
+            var name = "/" + id.fileName(component);
+            if (disk.exists(directory + name) && !disk.exists(target + name)) {
+                disk.link(directory + name, target + name);
             }
         }
         if (disk.exists(target)) {

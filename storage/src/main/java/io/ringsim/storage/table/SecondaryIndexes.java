@@ -6,6 +6,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.TableIndex;
 import io.ringsim.probe.Probe;
 import io.ringsim.storage.memtable.Memtable;
+import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -136,8 +137,8 @@ final class SecondaryIndexes {
     }
 
     /** Deletes the index files of an SSTable that is not live. */
-    void detach(SSTableReader sstable) {
-        indexes.forEach(index -> index.detach(sstable.id()));
+    void detach(SSTableId sstable) {
+        indexes.forEach(index -> index.detach(sstable));
     }
 
     /** Starts to index the live SSTables that an index does not cover. Does nothing if there are none. */

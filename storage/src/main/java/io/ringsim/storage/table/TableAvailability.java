@@ -1,12 +1,19 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.sstable.SSTableId;
+import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,24 +21,32 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The availability of a table. A table rejects requests once it is dropped, or quarantined because of a corrupt file.
- * During a refetch, which ends a quarantine, it rejects only reads. Thread-safe.
+ * A {@link Salvage} ends the quarantine; the table then rejects only the reads of its {@link IncompleteRanges}. Thread-safe.
  */
 public final class TableAvailability {
+    private static final String AWAITS_UPGRADE =
+            "the ring has not agreed on format 2, so a host may still return to a release that cannot recover the table: upgrade all hosts, or replace the node";
     private static final Logger LOG = LoggerFactory.getLogger(TableAvailability.class);
 
+    /** The incomplete ranges that repairs may read, as long as the table loses no more data. */
+    private record Admitted(long lossId, Coverage ranges) {}
+
+    private final TableStore store;
+    private final SalvageContext salvage;
     private final TableId table;
     private final QuarantineMark mark;
     private final AtomicReference<@Nullable CorruptFileException> quarantineCause = new AtomicReference<>();
     private volatile boolean dropped;
     private volatile boolean truncated;
-    private volatile Manifest.Refetch refetch;
+    private volatile Admitted admitted = new Admitted(/* lossId= */ 0, Coverage.NONE);
 
-    /** The SSTables that the latest refetch has set aside. A compaction or a stream may still be reading them. */
-    private volatile List<SSTableId> setAside = List.of();
+    /** The SSTables that a salvage has replaced. A compaction or a stream may still be reading them. */
+    private final Set<SSTableId> salvaged = new ConcurrentSkipListSet<>();
 
-    TableAvailability(TableId table, QuarantineMark mark, Manifest.Refetch refetch) {
-        this.refetch = refetch;
-        this.table = table;
+    TableAvailability(TableStore store, SalvageContext salvage, QuarantineMark mark) {
+        this.store = store;
+        this.salvage = salvage;
+        this.table = store.table().id();
         this.mark = mark;
     }
 
@@ -42,64 +57,121 @@ public final class TableAvailability {
      * @throws TableQuarantinedException if a file of the table is corrupt
      */
     public void check() throws IOException {
-        if (dropped) {
-            throw new TableDroppedException(table);
-        }
+        checkNotDropped();
         checkNotQuarantined();
     }
 
-    /** Runs a task that reads rows, like {@link #runGuarded}. Throws like {@link #check}, and also during a refetch. */
-    <T> T runRead(Io.Task<T> task) throws IOException {
-        check();
-        checkComplete();
-        T result = runGuarded(task);
-        checkComplete(); // a refetch may have emptied the table before the task began
-        return result;
-    }
-
-    /** Throws {@link TableQuarantinedException} during a refetch. */
-    public void checkComplete() throws IOException {
-        if (isRefetching()) {
-            throw new TableQuarantinedException(table, incompleteCause());
+    void checkNotDropped() throws TableDroppedException {
+        if (dropped) {
+            throw new TableDroppedException(table);
         }
     }
 
-    private CorruptFileException incompleteCause() {
+    /** Runs a task that reads rows, like {@link #runGuarded}. Throws like {@link #check}, and if the completeness check does. */
+    <T> T runRead(TableStore.Step checkComplete, Io.Task<T> task) throws IOException {
+        check();
+        checkComplete.run();
+        T result = runGuarded(task);
+        checkComplete.run(); // a salvage may have replaced an SSTable before the task began
+        return result;
+    }
+
+    /** Throws if the table has lost data of the token. */
+    public void checkComplete(Token token) throws CorruptFileException {
+        var incomplete = store.incomplete();
+        if (incomplete.contains(token)) {
+            throw incompleteFailure(Coverage.of(incomplete.ranges()));
+        }
+    }
+
+    /** Throws if the table has lost data in the ranges. */
+    void checkComplete(List<TokenRange> ranges) throws CorruptFileException {
+        checkEmpty(store.incomplete().within(ranges));
+    }
+
+    /** Throws if the table has lost data in a part of the ranges that no repair has begun to fill. */
+    void checkAdmitted(IncompleteRanges incomplete, List<TokenRange> ranges) throws CorruptFileException {
+        checkEmpty(incomplete.within(ranges).minus(admitted(incomplete)));
+    }
+
+    private void checkEmpty(Coverage incomplete) throws CorruptFileException {
+        if (!incomplete.isEmpty()) {
+            throw incompleteFailure(incomplete);
+        }
+    }
+
+    CorruptFileException incompleteFailure(Coverage ranges) {
         return new CorruptFileException(
                 mark.directory(),
-                mark.directory() + ": corrupt SSTables were set aside, and their rows have not been fetched yet",
-                "if no repair is running, run ringsim admin repair");
+                "table " + table + " has lost data in "
+                        + Amounts.count(ranges.ranges().size(), "token range") + " to a corrupt or missing file",
+                salvage.isAllowed()
+                        ? "run ringsim admin repair, or a cleanup for ranges that the node no longer owns"
+                        : AWAITS_UPGRADE);
     }
 
-    /** Returns the corruption for which the table rejects reads: that of its quarantine, or of its refetch. */
-    public Optional<CorruptFileException> unreadableCause() {
-        return quarantineCause().or(() -> isRefetching() ? Optional.of(incompleteCause()) : Optional.empty());
+    Coverage admitted(IncompleteRanges incomplete) {
+        var latest = admitted;
+        return latest.lossId() == incomplete.lossId() ? latest.ranges() : Coverage.NONE;
     }
 
-    boolean isRefetching() {
-        return refetch.isIncomplete();
+    void admit(IncompleteRanges incomplete, Coverage ranges) {
+        admitted = new Admitted(incomplete.lossId(), admitted(incomplete).union(ranges));
     }
 
-    /** Returns the id of the table's latest refetch, or 0 if it has had none. */
-    public long refetchId() {
-        return refetch.id();
+    /** Returns the parts of the ranges in which the table has lost data, normalised. */
+    public List<TokenRange> incompleteIn(List<TokenRange> ranges) {
+        return store.incomplete().within(ranges).ranges();
     }
 
-    void setRefetch(Manifest.Refetch next) {
-        refetch = next;
+    /** Returns why the table rejects reads in some of the ranges, with the remedy, or empty if it is complete in them. */
+    public Optional<String> incompleteReason(List<TokenRange> ranges) {
+        return Optional.of(store.incomplete().within(ranges))
+                .filter(lost -> !lost.isEmpty())
+                .map(lost -> incompleteFailure(lost).getMessage());
     }
 
-    /** Ends the quarantine, once the SSTables are no longer live. */
-    void onSetAside(List<SSTableId> sstables) {
-        setAside = sstables;
+    /** Returns the id of the table's latest loss of data, or 0 if it has had none. */
+    public long lossId() {
+        return store.incomplete().lossId();
+    }
+
+    void onSalvaged(SSTableId sstable) {
+        salvaged.add(sstable);
+    }
+
+    /** Throws if a salvage has replaced the SSTable, so that a compaction must not. */
+    void checkNotSalvaged(SSTableReader sstable) throws CorruptFileException {
+        if (salvaged.contains(sstable.id())) {
+            throw new CorruptFileException(
+                    sstable.toString(), sstable + " was corrupt, and has been salvaged", "repeat the operation");
+        }
+    }
+
+    /** Ends the quarantine, also on disk, once the corrupt files are no longer live. */
+    void endQuarantine() throws IOException {
+        mark.remove();
         quarantineCause.set(null);
+    }
+
+    /** Returns why the table is quarantined and what ends that, or empty if it is not quarantined. */
+    public Optional<String> quarantineReason() {
+        return quarantineCause().map(this::describe);
+    }
+
+    private String describe(CorruptFileException corrupt) {
+        if (!salvage.isEnabled()) {
+            return String.valueOf(corrupt.getMessage());
+        }
+        return corrupt.finding() + "; "
+                + (salvage.isAllowed() ? "the node is salvaging its readable partitions" : AWAITS_UPGRADE);
     }
 
     /** Throws {@link TableQuarantinedException} if a file of the table is corrupt. */
     public void checkNotQuarantined() throws IOException {
         var corrupt = quarantineCause.get();
         if (corrupt != null) {
-            throw new TableQuarantinedException(table, corrupt);
+            throw new TableQuarantinedException(table, describe(corrupt), corrupt);
         }
     }
 
@@ -107,12 +179,12 @@ public final class TableAvailability {
         return Optional.ofNullable(quarantineCause.get());
     }
 
-    /** Quarantines the table, and persists the quarantine. Only the first cause is kept. */
+    /** Quarantines the table, persists the quarantine, and starts the salvage. Only the first cause is kept. */
     void quarantine(CorruptFileException corrupt) {
-        boolean isSetAside = QuarantineMark.sstableOf(corrupt.path())
-                .filter(setAside::contains)
+        boolean isSalvaged = QuarantineMark.sstableOf(corrupt.path())
+                .filter(salvaged::contains)
                 .isPresent();
-        if (!isSetAside && quarantineCause.compareAndSet(null, corrupt)) {
+        if (!isSalvaged && quarantineCause.compareAndSet(null, corrupt)) {
             try {
                 mark.write(corrupt);
             } catch (IOException writeFailure) {
@@ -121,17 +193,13 @@ public final class TableAvailability {
                         table,
                         writeFailure.getMessage());
             }
+            store.salvage().maybeStart();
         }
     }
 
     /** Restores a quarantine from before the restart, if the file is still corrupt. */
     void restoreQuarantine() throws IOException {
         mark.verifyAndRemoveIfRepaired().ifPresent(this::quarantine);
-    }
-
-    /** Removes the persisted quarantine, after all data of the table has been deleted. */
-    void clearQuarantineMark() throws IOException {
-        mark.remove();
     }
 
     public boolean isDropped() {

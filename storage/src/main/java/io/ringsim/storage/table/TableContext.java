@@ -39,6 +39,7 @@ public record TableContext(
         AtomicReference<Predicate<TableId>> awaitsStreams,
         boolean purgesAfterRepair,
         AtomicReference<Function<String, PurgeBounds.Replication>> replication,
+        SalvageContext salvage,
         DiskWorkMetrics work,
         SSTableWriter.Options writing,
         ResourceLimits limits) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 public final class TableQuarantinedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    TableQuarantinedException(TableId table, CorruptFileException cause) {
-        super("table " + table + " is quarantined: " + cause.getMessage(), cause);
+    TableQuarantinedException(TableId table, String reason, CorruptFileException cause) {
+        super("table " + table + " is quarantined: " + reason, cause);
     }
 }

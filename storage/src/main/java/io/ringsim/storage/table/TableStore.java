@@ -34,7 +34,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +47,14 @@ import org.jspecify.annotations.Nullable;
  * merges SSTables. The {@link Tracker} holds the live memtables and SSTables.
  *
  * <p>If a file is corrupt, the table is quarantined: it rejects reads and writes, while other tables remain available.
- * A repair can then {@linkplain #beginRefetch refetch} it.
+ * A {@link Salvage} then keeps what is readable, and a repair {@linkplain Fill fills} the rest.
  */
 public final class TableStore {
+    /** A step that has no result. */
+    interface Step {
+        void run() throws IOException;
+    }
+
     private final TableContext context;
     private volatile TableMetadata table;
     private final SSTables sstables;
@@ -57,6 +65,8 @@ public final class TableStore {
     private final TableAvailability availability;
     private final Tracker tracker;
     private final PurgeBounds purgeBounds;
+    private final Salvage salvage;
+    private final Fill fill;
     /** The counter behind {@link #purgeCount}, which compactions increment. */
     final AtomicLong purges = new AtomicLong();
 
@@ -68,9 +78,9 @@ public final class TableStore {
         this.table = table;
         this.sstables = sstables;
         this.availability = new TableAvailability(
-                table.id(),
-                new QuarantineMark(context.disk(), sstables.directory()),
-                sstables.currentManifest().refetch());
+                this, context.salvage(), new QuarantineMark(context.disk(), sstables.directory()));
+        this.salvage = new Salvage(this, context, sstables);
+        this.fill = new Fill(this, sstables);
         this.reads = new PartitionReads(this, table, context.caches());
         this.indexes = new SecondaryIndexes(this, context, sstables);
         this.flush = new Flush(this, context);
@@ -82,16 +92,18 @@ public final class TableStore {
     /**
      * Opens the table in the directory, or creates it. If an SSTable or the manifest is corrupt, the table opens in
      * quarantine.
+     *
+     * @param knownVersion the {@link #version} that the table is known to have reached, or 0. It reveals a lost directory
      */
-    public static TableStore open(TableContext context, TableMetadata table, String directory) throws IOException {
-        TableStore store;
-        try {
-            var sstables = SSTables.open(context.disk(), directory);
-            store = open(context, table, sstables);
+    public static TableStore open(TableContext context, TableMetadata table, String directory, long knownVersion)
+            throws IOException {
+        var sstables = SSTables.open(context, directory, knownVersion);
+        var store = new TableStore(context, table, sstables, sstables.openAll(table, context.partitioner()));
+        var corruption = sstables.corruption();
+        if (corruption.isPresent()) {
+            store.availability.quarantine(corruption.get());
+        } else {
             store.availability.restoreQuarantine();
-        } catch (CorruptFileException corrupt) {
-            store = new TableStore(context, table, SSTables.none(context.disk(), directory), List.of());
-            store.availability.quarantine(corrupt);
         }
         store.indexes.open(table.indexed());
         return store;
@@ -99,21 +111,11 @@ public final class TableStore {
 
     /** Opens the table and writes its manifest, so that the directory shows that the table exists. */
     public static TableStore create(TableContext context, TableMetadata table, String directory) throws IOException {
-        var store = open(context, table, directory);
+        var store = open(context, table, directory, /* knownVersion= */ 0);
         if (store.quarantineCause().isEmpty()) {
             store.replace(List.of(), List.of(), /* flushed= */ null);
         }
         return store;
-    }
-
-    private static TableStore open(TableContext context, TableMetadata table, SSTables sstables) throws IOException {
-        try {
-            return new TableStore(context, table, sstables, sstables.openAll(table, context.partitioner()));
-        } catch (CorruptFileException corrupt) {
-            var store = new TableStore(context, table, sstables, List.of());
-            store.availability.quarantine(corrupt);
-            return store;
-        }
     }
 
     public TableMetadata table() {
@@ -172,7 +174,8 @@ public final class TableStore {
         return tracker.view();
     }
 
-    long nowSeconds() {
+    /** Returns the store's time, in seconds since the epoch. */
+    public long nowSeconds() {
         return context.nowSeconds();
     }
 
@@ -194,6 +197,36 @@ public final class TableStore {
         return availability.quarantineCause();
     }
 
+    public Salvage salvage() {
+        return salvage;
+    }
+
+    public Fill fill() {
+        return fill;
+    }
+
+    IncompleteRanges incomplete() {
+        return sstables.currentManifest().incomplete();
+    }
+
+    /** Durably changes the incomplete ranges. Returns true, to serve as an {@link Io.Task}. */
+    boolean changeIncomplete(UnaryOperator<IncompleteRanges> change) throws IOException {
+        synchronized (tracker) {
+            availability.checkNotDropped();
+            tracker.change(
+                    List.of(), List.of(), manifest -> manifest.withIncomplete(change.apply(manifest.incomplete())));
+        }
+        return true;
+    }
+
+    /**
+     * Returns whether the commit log may be replayed into the table. A quarantine that can end without a restart must not
+     * keep the table from its logged writes.
+     */
+    public boolean acceptsReplay() {
+        return quarantineCause().isEmpty() || (context.salvage().isEnabled() && !sstables.isManifestLost());
+    }
+
     public TableAvailability availability() {
         return availability;
     }
@@ -205,7 +238,7 @@ public final class TableStore {
      * @param position the write's position in the commit log
      */
     public void apply(Partition update, CommitLogPosition position) throws IOException {
-        availability.check();
+        availability.checkNotDropped();
         var memtable = tracker.memtableFor(position);
         memtable.recordLogPosition(position);
         indexes.add(update, memtable);
@@ -215,19 +248,21 @@ public final class TableStore {
 
     /** Reads the requested rows of a partition, including tombstones. */
     public Partition read(PartitionQuery query, Tracing trace) throws IOException {
-        return availability.runRead(() -> requireReadable(reads.read(query, trace)));
+        return availability.runRead(
+                () -> availability.checkComplete(query.key().token()), () -> requireReadable(reads.read(query, trace)));
     }
 
     /**
      * Reads a whole partition for inspection, including the tombstones that a query would omit. Bypasses the row cache.
      */
     public Partition readUnpurged(Key key) throws IOException {
-        return availability.runRead(() -> reads.readUnpurged(key));
+        return availability.runRead(() -> availability.checkComplete(key.token()), () -> reads.readUnpurged(key));
     }
 
     /** Reads one page of a token range, limited by the number of rows. */
     public RangePage read(RangeQuery query, Tracing trace) throws IOException {
-        return availability.runRead(() -> readPage(query, trace));
+        return availability.runRead(
+                () -> availability.checkComplete(query.remainingRanges()), () -> readPage(query, trace));
     }
 
     private RangePage readPage(RangeQuery query, Tracing trace) throws IOException {
@@ -251,9 +286,9 @@ public final class TableStore {
         return partition;
     }
 
-    /** Reads one page of a token range, limited by the number of partitions. */
+    /** Reads one page of a token range for inspection, limited by the number of partitions. Includes incomplete ranges. */
     public List<Partition> scan(RangeScan scan) throws IOException {
-        return availability.runRead(() -> RangeReads.read(this, scan));
+        return availability.runRead(() -> {}, () -> RangeReads.read(this, scan));
     }
 
     /** Flushes the current memtable asynchronously, and completes with the number of bytes written. */
@@ -322,10 +357,14 @@ public final class TableStore {
                 context.writing().withBuffers(limits().flushDataBuffer(), limits().flushIndexBuffer()));
     }
 
+    /** Empties the row cache, after a change that is not a write. */
+    void clearRowCache() {
+        reads.rowCache().clear();
+    }
+
     /** Returns true if older data may still arrive by streaming, so that no tombstone may be purged. */
     boolean awaitsStreams() {
-        return availability.isRefetching()
-                || requireNonNull(context.awaitsStreams().get()).test(table.id());
+        return requireNonNull(context.awaitsStreams().get()).test(table.id());
     }
 
     /** Returns how often a compaction has purged a whole partition or a partition tombstone. */
@@ -344,11 +383,15 @@ public final class TableStore {
 
     /**
      * Returns the version of the table's data on disk, a number that grows as SSTables are added. Returns empty if the
-     * table has no SSTables, is quarantined, or is dropped.
+     * table has no SSTables, or is dropped. Without a salvage, an operator ends a quarantine by moving the directory away, so
+     * the result is empty then too.
      */
     public OptionalLong version() {
         var manifest = sstables.currentManifest();
-        boolean hasData = !manifest.sstables().isEmpty() && quarantineCause().isEmpty() && !availability.isDropped();
+        boolean mayBeMoved = quarantineCause().isPresent() && !context.salvage().isEnabled();
+        boolean hadSSTables = !manifest.sstables().isEmpty()
+                || !manifest.incomplete().ranges().isEmpty();
+        boolean hasData = hadSSTables && !mayBeMoved && !availability.isDropped();
         return hasData ? OptionalLong.of(manifest.nextGeneration()) : OptionalLong.empty();
     }
 
@@ -356,9 +399,10 @@ public final class TableStore {
      * Returns whether the manifest in a table's directory is older than a {@link #version}. Returns false if the
      * manifest is missing or corrupt, because opening the table handles those cases.
      */
-    public static boolean isOlder(Disk disk, String directory, long version) throws IOException {
+    public static boolean isOlder(Disk disk, String directory, Partitioner partitioner, long version)
+            throws IOException {
         try {
-            return Manifest.read(disk, directory)
+            return Manifest.read(disk, directory, partitioner.minimum())
                     .filter(manifest -> manifest.nextGeneration() < version)
                     .isPresent();
         } catch (CorruptFileException corrupt) {
@@ -385,11 +429,16 @@ public final class TableStore {
             @Nullable Memtable flushed,
             Io.Task<?> precondition)
             throws IOException {
+        publish(removed, added, () -> tracker.replace(removed, added, flushed, precondition));
+    }
+
+    /** Indexes the added SSTables, runs the change of the {@link Tracker} that makes them live, and discards the removed ones. */
+    void publish(Collection<SSTableReader> removed, Collection<SSTableReader> added, Step change) throws IOException {
         try {
             indexes.attach(added);
-            tracker.replace(removed, added, flushed, precondition);
+            change.run();
         } catch (IOException | AssertionFailedException failure) {
-            added.forEach(indexes::detach);
+            added.forEach(sstable -> indexes.detach(sstable.id()));
             added.forEach(sstables::abandon);
             throw failure;
         }
@@ -400,7 +449,7 @@ public final class TableStore {
     /** Releases an SSTable that is no longer live. Its files are deleted when the last reader finishes. */
     private void discard(SSTableReader sstable) {
         reads.invalidateKeyCache(sstable.id());
-        indexes.detach(sstable);
+        indexes.detach(sstable.id());
         sstables.markObsolete(sstable);
         sstable.release();
     }
@@ -418,61 +467,7 @@ public final class TableStore {
      * @return the bytes that are freed, now or when readers finish
      */
     public long drop() throws IOException {
-        long bytes = clear(Manifest.Refetch.NONE);
-        if (availability.refetchId() != 0) {
-            sstables.deleteLinkedAside();
-        }
-        return bytes;
-    }
-
-    /**
-     * Begins to replace the data of a quarantined table with that of the other replicas. Durably empties the table, and
-     * keeps its SSTables in the subdirectory {@code corrupt} until the first cleanup after the refetch. The table then
-     * accepts writes and the streams of repairs, but rejects reads until {@link #endRefetch}, also after a restart. Has no effect on
-     * a table that is not quarantined.
-     */
-    public void beginRefetch(Io.Outcome<? super Long> outcome) {
-        if (quarantineCause().isEmpty()) {
-            outcome.succeeded(0L);
-        } else {
-            // The quarantine rejects later writes, so none is in progress after the barrier.
-            context.io().runAfter(context.writes().issue(), this::setAsideAll, outcome);
-        }
-    }
-
-    private long setAsideAll() throws IOException {
-        if (quarantineCause().isEmpty() || availability.isDropped()) {
-            return 0; // A concurrent repair has been faster.
-        }
-        boolean isOpen = !view().sstables().isEmpty();
-        var ids = isOpen ? sstables.currentManifest().sstables() : sstables.listOnDisk();
-        sstables.linkAside(ids);
-        var refetch = new Manifest.Refetch(sstables.nextId().generation(), /* isIncomplete= */ true);
-        availability.setRefetch(refetch); // first, so that no read in progress returns the empty table
-        long bytes = clear(refetch);
-        if (!isOpen) {
-            ids.forEach(sstables::delete);
-        }
-        availability.onSetAside(ids);
-        Probe.REFETCH_BEGUN.reach();
-        return bytes;
-    }
-
-    /** Durably makes the table readable again, unless a later refetch has begun. Completes with 0. */
-    public void endRefetch(long id, Io.Outcome<? super Long> outcome) {
-        Io.Task<Long> end = () -> {
-            if (availability.isRefetching() && availability.refetchId() == id) {
-                var ended = new Manifest.Refetch(id, /* isIncomplete= */ false);
-                sstables.replace(List.of(), List.of(), manifest -> manifest.withRefetch(ended));
-                availability.setRefetch(ended);
-            }
-            return 0L;
-        };
-        context.io().run(Io.TaskQueue.FLUSH, end, outcome);
-    }
-
-    /** Durably empties the table, while no write is in progress. Returns the size of the former SSTables in bytes. */
-    private long clear(Manifest.Refetch refetch) throws IOException {
+        boolean hasLostData = availability.lossId() != 0;
         long bytes = indexes.diskBytes();
         var upTo = context.log().appendedPosition();
         try {
@@ -481,9 +476,12 @@ public final class TableStore {
             // Clear the table even if the disk is full. It is safe for the manifest to record a position that is not
             // durable in the log, because after a restart new writes go to a later segment.
         }
-        var removed = tracker.clear(upTo, refetch);
+        var removed = tracker.clear(upTo);
         reads.rowCache().clear();
-        availability.clearQuarantineMark();
+        availability.endQuarantine();
+        if (hasLostData) {
+            sstables.deleteLinkedAside();
+        }
         bytes += Flush.totalBytes(removed.sstables());
         removed.sstables().forEach(this::discard);
         removed.memtables().forEach(memtable -> context.memory().release(memtable.bytes()));
@@ -544,7 +542,24 @@ public final class TableStore {
      * is closed.
      */
     public Selection select(List<TokenRange> ranges) throws IOException {
-        return availability.runRead(() -> Selection.of(this, TokenRange.normalise(ranges)));
+        return select(ranges, () -> availability.checkComplete(ranges));
+    }
+
+    /** Selects like {@link #select(List)}, also in the incomplete ranges that a repair is filling. */
+    public Selection selectForRepair(List<TokenRange> ranges) throws IOException {
+        return select(ranges, () -> availability.checkAdmitted(incomplete(), ranges));
+    }
+
+    private Selection select(List<TokenRange> ranges, Step checkComplete) throws IOException {
+        availability.check();
+        var selection = availability.runGuarded(() -> Selection.of(this, TokenRange.normalise(ranges)));
+        try {
+            checkComplete.run();
+        } catch (IOException incomplete) {
+            selection.close();
+            throw incomplete;
+        }
+        return selection;
     }
 
     /**
@@ -559,7 +574,9 @@ public final class TableStore {
     /** Builds the Merkle tree of a non-wrapping range, with the given depth. */
     public MerkleTree merkleTree(TokenRange range, int depth, long gcBefore) throws IOException {
         var purge = new Purge(nowSeconds(), gcBefore, Long.MAX_VALUE);
-        return availability.runRead(() -> MerkleTrees.of(this, range, depth, purge));
+        return availability.runRead(
+                () -> availability.checkAdmitted(incomplete(), List.of(range)),
+                () -> MerkleTrees.of(this, range, depth, purge));
     }
 
     /** Returns the tokens of every 128th key of each SSTable that lie in a non-wrapping range. */
@@ -577,7 +594,7 @@ public final class TableStore {
 
     /**
      * Rewrites the SSTables that have partitions outside the owned ranges, without those partitions and without old
-     * copies. Also deletes the SSTables that a completed refetch has set aside. Completes with the number of bytes freed.
+     * copies. Forgets the losses outside those ranges. Completes with the number of bytes freed.
      *
      * @param keptOldCopies the ranges whose old copies are kept
      * @param isStopped checked before each SSTable; once it returns true, no further SSTable is rewritten
@@ -591,24 +608,15 @@ public final class TableStore {
         Predicate<SSTableReader> isAffected = sstable -> !isStopped.getAsBoolean()
                 && (Compactions.mayHaveUnownedKeys(sstable, ownedRanges)
                         || !sstable.oldCopy().isEmpty());
-        var scope = new CompactionTask.Scope(Optional.of(ownedRanges), keptOldCopies, isAffected);
-        if (availability.refetchId() == 0) {
-            compactions.rewrite(scope, outcome);
-        } else {
-            context.io()
-                    .run(
-                            Io.TaskQueue.FLUSH,
-                            this::deleteRefetchedSSTables,
-                            Io.Outcome.of(any -> compactions.rewrite(scope, outcome), outcome::failed));
-        }
-    }
-
-    private boolean deleteRefetchedSSTables() throws IOException {
-        boolean isRefetched = availability.unreadableCause().isEmpty();
-        if (isRefetched) {
-            sstables.deleteLinkedAside();
-        }
-        return isRefetched;
+        var kept = Stream.concat(keptOldCopies.stream(), incomplete().setAside().stream())
+                .toList();
+        var scope = new CompactionTask.Scope(Optional.of(ownedRanges), kept, isAffected);
+        Consumer<Long> forgetLosses = bytes -> context.io()
+                .run(
+                        Io.TaskQueue.FLUSH,
+                        () -> !isStopped.getAsBoolean() && fill.afterCleanup(ownedRanges),
+                        Io.Outcome.of(any -> outcome.succeeded(bytes), outcome::failed));
+        compactions.rewrite(scope, availability.lossId() == 0 ? outcome : Io.Outcome.of(forgetLosses, outcome::failed));
     }
 
     /**

@@ -4,9 +4,11 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.Coverage;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.NoSpaceLeftException;
 import io.ringsim.storage.memtable.Memtable;
+import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -139,6 +141,12 @@ final class Tracker {
             repairTimes = repairTimes.with(ranges, any -> gained); // No data can be flushed without a new manifest.
         }
 
+        // The node receives the ranges anew, so their earlier losses no longer matter.
+        var incomplete = sstables.currentManifest().incomplete();
+        return setOldCopies(oldCopiesWith(ranges), incomplete.without(ranges));
+    }
+
+    private SortedMap<Long, List<TokenRange>> oldCopiesWith(List<TokenRange> ranges) throws IOException {
         var copies = new TreeMap<>(sstables.currentManifest().oldCopies());
         for (var sstable : view.sstables()) {
             if (Selection.Part.of(sstable, ranges).isPresent()) {
@@ -147,25 +155,75 @@ final class Tracker {
                 copies.put(sstable.id().generation(), TokenRange.normalise(oldRanges));
             }
         }
-        return setOldCopies(copies);
+        return copies;
+    }
+
+    /** Durably sets aside the data that the SSTables have in incomplete ranges, and adds SSTables that stay live. */
+    synchronized void setAsideExcept(Coverage ranges, List<SSTableReader> added) throws IOException {
+        var copies = oldCopiesWith(ranges.ranges());
+        change(
+                List.of(),
+                added,
+                manifest -> manifest.withOldCopies(copies)
+                        .withIncomplete(manifest.incomplete().withSetAside(ranges)));
+    }
+
+    /**
+     * Durably replaces a corrupt SSTable with the copy of its readable partitions, and records the lost ranges. The loss of
+     * an old copy leaves the table complete.
+     *
+     * @param live the SSTable's reader, or none if it could not be opened
+     * @param copy no SSTable if nothing was readable
+     */
+    synchronized void replaceCorrupt(
+            SSTableId id,
+            List<SSTableReader> live,
+            List<SSTableReader> copy,
+            List<TokenRange> lost,
+            TableAvailability availability)
+            throws IOException {
+        availability.checkNotDropped();
+        var oldCopy = sstables.currentManifest().oldCopyOf(id);
+        copy.forEach(sstable -> sstable.setOldCopy(oldCopy));
+        var incomplete = sstables.currentManifest()
+                .incomplete()
+                .withLoss(TokenRange.difference(lost, oldCopy), context.nowSeconds());
+        change(
+                live,
+                copy,
+                manifest -> manifest.withReplaced(List.of(id), List.of()).withIncomplete(incomplete));
+    }
+
+    /** Writes a manifest, and then publishes its SSTables. A reader of the new view therefore finds its incomplete ranges. */
+    synchronized void change(List<SSTableReader> removed, List<SSTableReader> added, UnaryOperator<Manifest> change)
+            throws IOException {
+        sstables.replace(removed, added, change);
+        view = view.withReplaced(removed, added);
+        view.sstables()
+                .forEach(
+                        sstable -> sstable.setOldCopy(sstables.currentManifest().oldCopyOf(sstable.id())));
     }
 
     /** Durably makes the old copies of the ranges live again. Returns 0, as no bytes are freed. */
     synchronized long restore(List<TokenRange> ranges) throws IOException {
         var copies = new TreeMap<>(sstables.currentManifest().oldCopies());
         copies.replaceAll((generation, copy) -> TokenRange.difference(copy, ranges));
-        return setOldCopies(copies);
+        return setOldCopies(copies, sstables.currentManifest().incomplete());
     }
 
     /** Stores the old copies in the manifest and the readers. Returns the number of bytes freed, which is always 0. */
-    private long setOldCopies(SortedMap<Long, List<TokenRange>> copies) throws IOException {
+    private long setOldCopies(SortedMap<Long, List<TokenRange>> copies, IncompleteRanges incomplete)
+            throws IOException {
         // After a failed replacement, the manifest on disk may list SSTables that are not live. It is then rewritten
         // even if the old copies are unchanged, because a restart would make all data of those SSTables live.
-        if (!copies.equals(sstables.currentManifest().oldCopies()) || sstables.mayListOthers()) {
-            sstables.replace(List.of(), List.of(), manifest -> manifest.withOldCopies(copies));
-            view.sstables()
-                    .forEach(sstable ->
-                            sstable.setOldCopy(sstables.currentManifest().oldCopyOf(sstable.id())));
+        var current = sstables.currentManifest();
+        if (!copies.equals(current.oldCopies())
+                || !incomplete.equals(current.incomplete())
+                || sstables.mayListOthers()) {
+            change(
+                    List.of(),
+                    List.of(),
+                    manifest -> manifest.withOldCopies(copies).withIncomplete(incomplete));
         }
         return 0;
     }
@@ -174,14 +232,14 @@ final class Tracker {
      * Durably empties the table, and marks its commit log entries up to the position as flushed. Returns the previous
      * view.
      */
-    synchronized View clear(CommitLogPosition upTo, Manifest.Refetch refetch) throws IOException {
+    synchronized View clear(CommitLogPosition upTo) throws IOException {
         var previous = view;
         sstables.replace(
                 previous.sstables(),
                 List.of(),
                 manifest -> manifest.withReplaced(manifest.sstables(), List.of())
                         .withFlushedPosition(upTo)
-                        .withRefetch(refetch));
+                        .withIncomplete(IncompleteRanges.NONE));
         view = new View(List.of(newMemtable(upTo)), List.of());
         return previous;
     }

@@ -373,34 +373,6 @@ class TableLifecycleTest extends TableWorld {
         assertThat(files()).doesNotContain("quarantined");
     }
 
-    @ParameterizedTest
-    @CsvSource({"rs-1-big-Data.db, 100", "rs-1-big-Statistics.db, 40", "manifest, 20"})
-    void aRefetchAcceptsWritesAndRejectsReadsUntilItEnds(String file, int offset) throws IOException {
-        write(0, 50, 1);
-        flush();
-        disk.flip("data/shop/orders/" + file, offset, 3);
-        restart();
-        assertThatThrownBy(() -> all(orders)).hasMessageContaining(file);
-
-        settled(orders::beginRefetch);
-        write(50, 53, 1);
-        restart();
-        long id = orders.availability().refetchId();
-        settled(then -> orders.endRefetch(id - 1, then));
-        settled(then -> orders.cleanup(List.of(RING), List.of(), () -> false, then));
-
-        assertThatThrownBy(() -> all(orders)).isInstanceOf(TableQuarantinedException.class);
-        assertThatThrownBy(() -> orders.select(List.of(RING))).isInstanceOf(TableQuarantinedException.class);
-        assertThat(disk.list("data/shop/orders/corrupt")).contains("rs-1-big-Data.db");
-
-        settled(then -> orders.endRefetch(id, then));
-        restart();
-        settled(then -> orders.cleanup(List.of(RING), List.of(), () -> false, then));
-
-        assertThat(all(orders)).hasSize(3);
-        assertThat(files()).doesNotContain("corrupt/", "quarantined", "rs-1-big-Data.db");
-    }
-
     @Test
     void aQuarantinedTableThatIsDroppedIsThereAndEmptyAfterARestart() throws IOException {
         write(0, 50, 1);

@@ -128,7 +128,7 @@ class SizedStorageTest {
     @Test
     void receivedFilesBecomeVisibleAtomically() {
         var store = start();
-        store.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         for (int i = 0; i < 2; i++) {
             int sequence = i;
             tell(store, replyTo -> write(sequence, MIB, replyTo));
@@ -150,7 +150,7 @@ class SizedStorageTest {
     @Test
     void anAbortedSessionLeavesNoFilesAndRejectsWrites() {
         var store = start();
-        store.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
 
         store.tell(new StreamStore.Abort("plan", PEER, 0, false));
@@ -166,7 +166,7 @@ class SizedStorageTest {
         var store = start();
         var record = NodeRecord.NEW.startedAt(Instant.EPOCH).with(Stage.COMPLETED);
         store.tell(new LocalStore.SaveRecord(record));
-        store.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
         assertThat(disk.usedBytes()).isEqualTo(10 * MIB);
 
@@ -181,7 +181,7 @@ class SizedStorageTest {
     @Test
     void theDiskServesRequestsSequentially() {
         var store = start(StorageSettings.defaults().withSpeed(0, MIB));
-        store.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         var began = simulation.now();
 
         for (int i = 0; i < 3; i++) {
@@ -196,7 +196,7 @@ class SizedStorageTest {
     @Test
     void aFullDiskRejectsWritesThatDoNotFit() {
         var store = start(StorageSettings.defaults().withCapacity(10 * MIB));
-        store.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
 
         tell(store, replyTo -> write(0, MIB, replyTo));
         tell(store, replyTo -> write(1, 1, replyTo));
@@ -259,7 +259,7 @@ class SizedStorageTest {
 
     /** Commits one streamed SSTable of the given MiB for each of the ranges (0, 100], (100, 200] and so on. */
     private void receive(ActorRef<LocalStore.Command> store, int... mebibytes) {
-        store.tell(new StreamStore.Begin(RECEIVING, 0, false));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         for (int i = 0; i < mebibytes.length; i++) {
             var coverage = Coverage.of(List.of(range(100L * i, 100L * i + 100)));
             store.tell(new StreamStore.Seal(
@@ -289,7 +289,7 @@ class SizedStorageTest {
 
     /** Commits SSTables of the given MiB from a peer, which all span the range (0, 100]. */
     private void receiveCopy(ActorRef<LocalStore.Command> store, ReceiveId id, int... mebibytes) {
-        store.tell(new StreamStore.Begin(id, 0, false));
+        store.tell(new StreamStore.Begin(id, 0));
         for (int i = 0; i < mebibytes.length; i++) {
             var coverage = Coverage.of(List.of(range(0, 100)));
             store.tell(new StreamStore.Seal(id, i, coverage, newData(coverage, i, mebibytes[i]), system.ignoreRef()));

@@ -133,11 +133,13 @@ class FlushTest {
                         new AtomicReference<>(any -> false),
                         /* purgesAfterRepair= */ false,
                         new AtomicReference<>(any -> PurgeBounds.Replication.LOCAL),
+                        new SalvageContext(/* isEnabled= */ false),
                         new DiskWorkMetrics(NOON),
                         SSTableWriter.Options.DEFAULT,
                         ResourceLimits.defaults()),
                 ORDERS,
-                "data/shop/orders");
+                "data/shop/orders",
+                /* knownVersion= */ 0);
     }
 
     private static Key key(int number) {

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.WholeFiles;
@@ -22,13 +23,13 @@ class ManifestTest {
         var text = body + "crc " + HexFormat.of().toHexDigits(Bytes.utf8(body).crc32c()) + "\n";
         WholeFiles.write(disk, "table/manifest", Bytes.utf8(text).toArray());
 
-        assertThat(Manifest.read(disk, "table"))
+        assertThat(Manifest.read(disk, "table", Partitioner.MURMUR3.minimum()))
                 .contains(new Manifest(
                         List.of(new SSTableId(7), new SSTableId(8)),
                         new CommitLogPosition(3, 40),
                         9,
                         new TreeMap<>(),
-                        Manifest.Refetch.NONE,
+                        IncompleteRanges.NONE,
                         RepairTimes.NONE));
     }
 }

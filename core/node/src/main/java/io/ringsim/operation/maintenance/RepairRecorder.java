@@ -3,7 +3,6 @@ package io.ringsim.operation.maintenance;
 import akka.actor.typed.Behavior;
 import io.ringsim.data.TableId;
 import io.ringsim.metadata.MetadataRequest;
-import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.RepairSession;
 import io.ringsim.operation.RingKnowledge;
@@ -18,13 +17,11 @@ import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.SchemaOutcome;
-import io.ringsim.spi.Maintenance.RepairState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 
 /**
  * The steps around one repair session that release its tombstones: see {@link Improvement#PURGES_AFTER_REPAIR}.
@@ -70,13 +67,15 @@ final class RepairRecorder {
     }
 
     Behavior<Command> begin(RingKnowledge knowledge, Steps.Next next) {
-        return fetchStates(knowledge, later -> {
-            for (var state : states()) {
+        return requests.fetchStates(knowledge, session, replicas, later -> {
+            for (var state : replicas.states().values()) {
                 startSeconds = Math.min(startSeconds, state.nowSeconds());
                 state.gcBefore().forEach((table, bound) -> gcBefore.merge(table, bound, Math::min));
             }
             tables.addAll(gcBefore.keySet());
-            states().forEach(state -> tables.retainAll(state.gcBefore().keySet()));
+            replicas.states()
+                    .values()
+                    .forEach(state -> tables.retainAll(state.gcBefore().keySet()));
             if (!only.isEmpty()) {
                 tables.retainAll(only.stream().map(TableId::uniqueName).toList());
             }
@@ -106,9 +105,10 @@ final class RepairRecorder {
             return skip(knowledge, "it did not include all replicas", next);
         }
         Steps.Next record = later -> record(later, planned, strategy, ranges, next);
-        return fetchStates(knowledge, later -> {
+        return requests.fetchStates(knowledge, session, replicas, later -> {
             boolean isTopologyUnchanged = !planned.topology().orElseThrow().hasPendingChange()
-                    && states().stream().allMatch(state -> state.topologyEpoch() <= planned.topologyEpoch());
+                    && replicas.states().values().stream()
+                            .allMatch(state -> state.topologyEpoch() <= planned.topologyEpoch());
             if (!isTopologyUnchanged) {
                 return skip(later, "the topology is changing", next);
             }
@@ -146,24 +146,9 @@ final class RepairRecorder {
                     replicas.responses().keySet().containsAll(targets), "%s has the replicas %s", range, targets);
         }
         var repaired = new KeyspaceRanges(session.keyspace(), ranges);
-        return sendToAll(knowledge, id -> new RepairMessage.RecordRepair(id, repaired, tables(), startSeconds), next);
-    }
-
-    private Behavior<Command> fetchStates(RingKnowledge knowledge, Steps.Next next) {
-        var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-        return sendToAll(knowledge, id -> new RepairMessage.GetState(id, ranges), next);
-    }
-
-    private List<RepairState> states() {
-        return replicas.responses().values().stream()
-                .map(response -> ((Operation.ReplicaState) response).state())
-                .toList();
-    }
-
-    private Behavior<Command> sendToAll(
-            RingKnowledge knowledge, LongFunction<RepairMessage.Request> request, Steps.Next next) {
         var calls = session.replicas().stream()
-                .map(replica -> new Call(replica, request))
+                .map(replica ->
+                        new Call(replica, id -> new RepairMessage.RecordRepair(id, repaired, tables(), startSeconds)))
                 .toList();
         return requests.send(knowledge, replicas, calls, next);
     }

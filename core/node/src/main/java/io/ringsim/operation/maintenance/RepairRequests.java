@@ -2,6 +2,7 @@ package io.ringsim.operation.maintenance;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cancel;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
@@ -10,12 +11,15 @@ import io.ringsim.operation.Operation.RepairFailure;
 import io.ringsim.operation.Operation.RepairResponded;
 import io.ringsim.operation.Operation.RepairResponse;
 import io.ringsim.operation.Operation.RingChanged;
+import io.ringsim.operation.RepairSession;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.service.RepairMessage;
 import io.ringsim.operation.service.Repairs;
 import io.ringsim.operation.step.OperationContext;
 import io.ringsim.operation.step.Steps;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Maintenance.RepairState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -44,6 +48,13 @@ final class RepairRequests {
             nodes.forEach(node -> generations.put(node, knowledge.view().generation(node)));
             return new Participants(generations, new TreeMap<>(), onFailure);
         }
+
+        /** Returns the responses to the latest {@link #fetchStates}, which must be the latest batch. */
+        SortedMap<NodeId, RepairState> states() {
+            var states = new TreeMap<NodeId, RepairState>();
+            responses.forEach((replica, response) -> states.put(replica, ((Operation.ReplicaState) response).state()));
+            return states;
+        }
     }
 
     private final OperationContext operation;
@@ -68,6 +79,16 @@ final class RepairRequests {
         }
         return awaiting(
                 knowledge, participants, calls.stream().map(Call::replica).toList(), next);
+    }
+
+    /** Asks each replica of a session for its state: see {@link Participants#states}. */
+    Behavior<Command> fetchStates(
+            RingKnowledge knowledge, RepairSession session, Participants replicas, Steps.Next next) {
+        var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
+        var calls = session.replicas().stream()
+                .map(replica -> new Call(replica, id -> new RepairMessage.GetState(id, ranges)))
+                .toList();
+        return send(knowledge, replicas, calls, next);
     }
 
     /** Waits for one response for each entry of {@code pending}. */

@@ -26,16 +26,16 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.spi.Maintenance.CorruptTable;
-import io.ringsim.spi.Maintenance.Refetch.Phase;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Recovery;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,13 +48,19 @@ import java.util.stream.Stream;
  * from all replicas, compare them pairwise, and sync the mismatching ranges of each pair. If a replica dies or fails,
  * its session is skipped, the remaining sessions still run, and the repair fails at the end.
  *
- * <p>In profile {@code ringsim}, a session that fails on a corrupt table is repeated after the {@link RefetchSteps}.
- * If it still fails, it is repeated for one table after another, so that the healthy tables are repaired.
+ * <p>In profile {@code ringsim}, a session also fills the incomplete ranges of its replicas ({@link FillSteps}). If it
+ * fails on a corrupt file, it is repeated after a scrub of that replica. If it still fails, it is repeated for one table
+ * after another, so that the healthy tables are repaired.
  */
 public final class RepairSteps {
     /** The causes that can be confined to one table. The others concern a node, and would fail each table again. */
-    private static final Set<Cause> TABLE_CAUSES =
-            EnumSet.of(Cause.CORRUPT_REPLICA, Cause.DISK_FULL, Cause.DISK_FAILED, Cause.CORRUPT_TRANSFER, Cause.OTHER);
+    private static final Set<Cause> TABLE_CAUSES = EnumSet.of(
+            Cause.CORRUPT_REPLICA,
+            Cause.NO_HEALTHY_REPLICA,
+            Cause.DISK_FULL,
+            Cause.DISK_FAILED,
+            Cause.CORRUPT_TRANSFER,
+            Cause.OTHER);
 
     private final OperationContext operation;
     private final Steps steps;
@@ -63,8 +69,10 @@ public final class RepairSteps {
     private final RepairRequests requests;
     private final List<Failure> failures = new ArrayList<>();
 
-    /** The tables that this repair has tried to refetch, by replica. Each is tried only once. */
-    private final Set<Map.Entry<NodeId, TableId>> refetchAttempts = new HashSet<>();
+    private final List<MissingData> missing = new ArrayList<>();
+
+    /** The replicas that each session has scrubbed. A scrub finds all corrupt files, so one is enough. */
+    private final Set<Map.Entry<RepairSession, NodeId>> scrubs = new HashSet<>();
 
     private int mismatchedRangeCount;
 
@@ -83,22 +91,10 @@ public final class RepairSteps {
             Repair request,
             RingKnowledge knowledge) {
         var repair = new RepairSteps(operation, steps, topology, request);
-        if (knowledge.view().ring().isMember(operation.node())) {
-            return repair.awaitReplicas(knowledge);
-        }
-        // A joining node has no ranges to compare, but a corrupt table would fail each attempt to join.
-        return repair.refetchTables(
-                knowledge,
-                operation.node(),
-                any -> repair.finish(),
-                later -> repair.failures.isEmpty() ? repair.start(later) : repair.finish());
-    }
-
-    private Behavior<Command> awaitReplicas(RingKnowledge knowledge) {
-        return topology.awaitReplicas(
-                knowledge,
-                this::start,
-                (later, failure) -> recover(later, failure, this::awaitReplicas, any -> finish()));
+        return topology.awaitReplicas(knowledge, repair::start, (later, failure) -> {
+            repair.failures.add(failure);
+            return repair.finish();
+        });
     }
 
     private Behavior<Command> start(RingKnowledge knowledge) {
@@ -108,15 +104,15 @@ public final class RepairSteps {
         }
         // Cassandra skips the ranges of a single replica, and so would complete although their only copy is corrupt.
         var sessions = RepairSession.of(request, knowledge.view().ring(), knowledge.keyspaces()).stream()
-                .filter(session -> session.replicas().size() > 1 || refetchesTables())
+                .filter(session -> session.replicas().size() > 1 || fillsRanges())
                 .toList();
         steps.report("Starting repair command, repairing "
                 + sessions.stream().mapToInt(session -> session.ranges().size()).sum() + " ranges");
         return runSessions(knowledge, knowledge, sessions);
     }
 
-    private boolean refetchesTables() {
-        return operation.settings().rules().has(Improvement.REFETCHES_CORRUPT_TABLES)
+    private boolean fillsRanges() {
+        return operation.settings().rules().has(Improvement.SALVAGES_CORRUPT_TABLES)
                 && !request.options().isPreview();
     }
 
@@ -155,8 +151,9 @@ public final class RepairSteps {
                     "Repair session" + (only.isEmpty() ? "" : " of " + only.get(0)) + " failed: " + failure.reason());
             return recover(
                     later,
+                    session,
                     failure,
-                    refetched -> runSession(refetched, planned, session, separateTables, nextSession),
+                    scrubbed -> runSession(scrubbed, planned, session, separateTables, nextSession),
                     TABLE_CAUSES.contains(failure.cause()) ? nextTable : nextSession);
         };
         for (var replica : session.replicas()) {
@@ -170,29 +167,28 @@ public final class RepairSteps {
                 request.options().parallelism(), knowledge.view().ring());
         var replicas = Participants.of(session.replicas(), knowledge, onFailure);
         var recorder = new RepairRecorder(steps, requests, session, only, replicas);
+        var fill = new FillSteps(operation, steps, requests, session, replicas);
+        Steps.Next afterSync = synced -> fill.end(synced, missing, filled -> recorder.end(filled, planned, next));
         Steps.Next afterValidation = later -> {
             var exchanges = compareTrees(session, replicas);
             return request.options().isPreview()
                     ? next.apply(later)
-                    : sync(later, session, only, replicas, exchanges, synced -> recorder.end(synced, planned, next));
+                    : sync(later, session, only, replicas, exchanges, afterSync);
         };
-        Steps.Next validation = later -> {
+        var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
+        Steps.Next validation = later -> validate(
+                later, replicas, groups, id -> new Validate(id, ranges, only, recorder.gcBefore()), afterValidation);
+        Steps.Next afterStates = later -> {
             if (recorder.tables().size() > 1
                     && operation.settings().rules().has(Improvement.REPAIRS_TABLES_SEPARATELY)) {
                 remaining.addAll(tablesNamed(session.keyspace(), recorder.tables()));
             }
-            var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-            return validate(
-                    later,
-                    replicas,
-                    groups,
-                    id -> new Validate(id, ranges, only, recorder.gcBefore()),
-                    afterValidation);
+            return fillsRanges() ? fill.begin(later, only, validation) : validation.apply(later);
         };
         // A host with a storage-conf.xml has no metadata log, and purges by time.
         return operation.settings().rules().has(Improvement.PURGES_AFTER_REPAIR)
                         && planned.topology().isPresent()
-                ? recorder.begin(knowledge, validation)
+                ? recorder.begin(knowledge, afterStates)
                 : validation.apply(knowledge);
     }
 
@@ -203,57 +199,29 @@ public final class RepairSteps {
                 .toList();
     }
 
-    /** Repeats a step that has failed on a corrupt replica, once a table of it is refetched. Records any other failure. */
-    private Behavior<Command> recover(RingKnowledge knowledge, Failure failure, Steps.Next repeat, Steps.Next giveUp) {
-        Steps.Next recordFailure = later -> {
-            failures.add(failure);
+    /** Repeats a session that has failed on a corrupt replica, after a scrub of that replica. Records any other failure. */
+    private Behavior<Command> recover(
+            RingKnowledge knowledge, RepairSession session, Failure failure, Steps.Next repeat, Steps.Next giveUp) {
+        Steps.OnFailure recordFailure = (later, last) -> {
+            failures.add(last);
             return giveUp.apply(later);
         };
-        return failure.cause() == Cause.CORRUPT_REPLICA
-                ? refetchTables(knowledge, failure.nodes().get(0), repeat, recordFailure)
-                : recordFailure.apply(knowledge);
-    }
-
-    /** Refetches a replica's corrupt tables in the requested keyspaces. Continues with {@code otherwise} if none is restored. */
-    private Behavior<Command> refetchTables(
-            RingKnowledge knowledge, NodeId replica, Steps.Next onRestored, Steps.Next otherwise) {
-        if (!refetchesTables()) {
-            return otherwise.apply(knowledge);
+        boolean isCorrupt = failure.cause() == Cause.CORRUPT_REPLICA && fillsRanges();
+        if (!isCorrupt || !scrubs.add(Map.entry(session, failure.nodes().get(0)))) {
+            return recordFailure.apply(knowledge, failure);
         }
-        return RefetchSteps.runPhase(
-                requests,
+        var replica = failure.nodes().get(0);
+        var corrupt = Participants.of(List.of(replica), knowledge, recordFailure);
+        var scrub = new Call(replica, id -> new RepairMessage.Recover(id, new Recovery.Scrub(session.keyspace())));
+        // Only a replica that salvages can read the request.
+        Steps.Next maybeScrub = later -> corrupt.states().values().stream().allMatch(Maintenance.RepairState::salvages)
+                ? requests.send(later, corrupt, List.of(scrub), repeat)
+                : recordFailure.apply(later, failure);
+        return requests.fetchStates(
                 knowledge,
-                replica,
-                Phase.FIND,
-                Optional.empty(),
-                (later, tables) -> refetchNextTable(later, replica, tables, onRestored, otherwise),
-                (later, failure) -> {
-                    failures.add(failure);
-                    return otherwise.apply(later);
-                });
-    }
-
-    private Behavior<Command> refetchNextTable(
-            RingKnowledge knowledge,
-            NodeId replica,
-            List<CorruptTable> tables,
-            Steps.Next onRestored,
-            Steps.Next otherwise) {
-        var keyspaces = request.options().keyspaces();
-        for (var table : tables) {
-            boolean isRequested =
-                    keyspaces.isEmpty() || keyspaces.contains(table.id().keyspace());
-            if (isRequested && refetchAttempts.add(Map.entry(replica, table.id()))) {
-                Steps.Next onCompleted = later -> refetchNextTable(later, replica, tables, onRestored, onRestored);
-                Steps.OnFailure onFailure = (later, failure) -> {
-                    failures.add(failure);
-                    return refetchNextTable(later, replica, tables, onRestored, otherwise);
-                };
-                return new RefetchSteps(operation, steps, requests, replica, table.id(), onCompleted, onFailure)
-                        .begin(knowledge);
-            }
-        }
-        return otherwise.apply(knowledge);
+                new RepairSession(session.keyspace(), session.ranges(), List.of(replica)),
+                corrupt,
+                maybeScrub);
     }
 
     /** Ends the repair. The first failure decides the cause, because the later ones often follow from it. */
@@ -265,7 +233,7 @@ public final class RepairSteps {
         var message = request.options().isPreview()
                 ? "Repair preview completed: " + mismatchedRangeCount + " ranges differ"
                 : "Repair command finished: " + mismatchedRangeCount + " ranges differed";
-        return steps.complete(new Completed(List.of()), message);
+        return steps.complete(new Completed(List.of(), missing), message);
     }
 
     /** Requests Merkle trees from one group of replicas after another. */

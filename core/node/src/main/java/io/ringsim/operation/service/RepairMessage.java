@@ -13,6 +13,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Maintenance.CorruptTable;
+import io.ringsim.spi.Recovery;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public sealed interface RepairMessage extends WireMessage {
     long id();
 
     /** A request from the repair coordinator to a replica. */
-    sealed interface Request extends RepairMessage permits Validate, Sync, Refetch, GetState, RecordRepair {}
+    sealed interface Request extends RepairMessage permits Validate, Sync, Refetch, Recover, GetState, RecordRepair {}
 
     /** A replica's response. {@link Trees} may be split over several messages. */
     sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, State, InProgress, Failure {}
@@ -147,7 +148,20 @@ public sealed interface RepairMessage extends WireMessage {
         }
     }
 
-    /** Asks a replica to run a {@link Maintenance.Refetch}. Cassandra has no such verb, so it counts as a sync request. */
+    /** Asks a replica to run a {@link Maintenance.Recover}. Cassandra has no such verb. The response is {@link Synced}. */
+    record Recover(long id, Recovery step) implements Request {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public String kind() {
+            return "SYNC_REQ";
+        }
+    }
+
+    /** The request by which a release of format 1 replaces a whole table. This release rejects it. */
     record Refetch(long id, Maintenance.Refetch.Phase phase, Optional<CorruptTable> table) implements Request {
         @Override
         public long wireBytes() {
@@ -160,7 +174,7 @@ public sealed interface RepairMessage extends WireMessage {
         }
     }
 
-    /** Reports the tables that are not readable after a {@link Refetch}. */
+    /** The response of a release of format 1 to a {@link Refetch}, which this release never sends. */
     record CorruptTables(long id, List<CorruptTable> tables) implements Response {
         @Override
         public long wireBytes() {

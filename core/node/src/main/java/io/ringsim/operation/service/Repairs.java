@@ -242,8 +242,12 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             var replyTo = spawnReplyForwarder((Maintenance.Validation outcome) -> new Hashed(requester, id, outcome));
             setup.store()
                     .tell(new Maintenance.Validate(validate.ranges(), validate.tables(), validate.gcBefore(), replyTo));
-        } else if (request instanceof RepairMessage.Refetch refetch) {
-            setup.store().tell(new Maintenance.Refetch(refetch.phase(), refetch.table(), spawnResponder(key)));
+        } else if (request instanceof RepairMessage.Refetch) {
+            var reason = "a corrupt table stays quarantined until all hosts are upgraded, or its node is replaced";
+            onStoreReplied(new StoreReplied(
+                    requester, RepairMessage.Failure.of(id, Failure.of(Cause.CORRUPT_REPLICA, reason, setup.node()))));
+        } else if (request instanceof RepairMessage.Recover recover) {
+            setup.store().tell(new Maintenance.Recover(recover.step(), spawnResponder(key)));
         } else if (request instanceof RepairMessage.GetState get) {
             setup.store().tell(new Maintenance.GetRepairState(get.ranges(), spawnResponder(key)));
         } else if (!validatedFor.contains(requester)) {
@@ -295,9 +299,6 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     private RepairMessage.Response toResponse(long id, Object storeReply) {
         if (storeReply instanceof Maintenance.Failed failed) {
             return RepairMessage.Failure.of(id, Failures.ofStore(failed, setup.node()));
-        }
-        if (storeReply instanceof Maintenance.CorruptTables corrupt) {
-            return new RepairMessage.CorruptTables(id, corrupt.tables());
         }
         return storeReply instanceof Maintenance.RepairState state
                 ? new RepairMessage.State(id, state)
@@ -370,8 +371,6 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         } else if (response instanceof RepairMessage.Failure failure) {
             var why = new Failure(failure.cause(), failure.nodes(), failure.reason());
             completeRequest(response.id(), pending, new Operation.RepairFailure(why));
-        } else if (response instanceof RepairMessage.CorruptTables corrupt) {
-            completeRequest(response.id(), pending, new Operation.CorruptTables(corrupt.tables()));
         } else if (response instanceof RepairMessage.State replica) {
             completeRequest(response.id(), pending, new Operation.ReplicaState(replica.state()));
         } else if (response instanceof RepairMessage.Synced) {

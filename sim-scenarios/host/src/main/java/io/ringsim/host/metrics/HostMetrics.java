@@ -3,6 +3,7 @@ package io.ringsim.host.metrics;
 import io.ringsim.data.TableId;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.engine.StoreMetrics;
 import io.ringsim.streaming.StreamState;
 import java.time.Duration;
@@ -35,6 +36,8 @@ public record HostMetrics(
      * @param diskFailures the number of writes, syncs, flushes and compactions that failed
      * @param diskError the reason why the disk currently rejects writes, if it does
      * @param quarantined the tables that are not served, each with the reason
+     * @param incomplete for each table that has lost data of the node's ranges, the ranges that await a repair
+     * @param hintLosses how often a corrupt file has cost hints
      * @param lostAtReplay descriptions of the corrupt commit log sections that were skipped at the start
      * @param unrepaired for each table, the longest time since one of the node's ranges began a repair that completed
      *     with all replicas. A range without such a repair counts from when the node got it. Omits the tables that purge
@@ -58,9 +61,14 @@ public record HostMetrics(
             long diskFailures,
             Optional<String> diskError,
             SortedMap<TableId, String> quarantined,
+            SortedMap<TableId, List<TokenRange>> incomplete,
+            long hintLosses,
             List<String> lostAtReplay,
             SortedMap<TableId, Duration> unrepaired) {
-        public static Store of(StoreMetrics store, SortedMap<TableId, Duration> unrepaired) {
+        public static Store of(
+                StoreMetrics store,
+                SortedMap<TableId, List<TokenRange>> incomplete,
+                SortedMap<TableId, Duration> unrepaired) {
             var work = store.work();
             return new Store(
                     store.freeBytes(),
@@ -80,6 +88,8 @@ public record HostMetrics(
                     work.failures(),
                     work.refusal(),
                     store.quarantined(),
+                    Collections.unmodifiableSortedMap(incomplete),
+                    store.hintLosses(),
                     store.leftOut().stream().map(Object::toString).toList(),
                     Collections.unmodifiableSortedMap(unrepaired));
         }

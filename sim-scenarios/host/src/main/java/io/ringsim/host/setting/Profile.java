@@ -103,6 +103,7 @@ public enum Profile {
         return engine.withStreamsSurviveSchemaChanges(has(Improvement.STREAMS_SURVIVE_SCHEMA_CHANGES))
                 .withKeepsTombstonesForStreams(has(Improvement.KEEPS_TOMBSTONES_FOR_STREAMS))
                 .withPurgesAfterRepair(has(Improvement.PURGES_AFTER_REPAIR))
+                .withSalvagesCorruptTables(has(Improvement.SALVAGES_CORRUPT_TABLES))
                 .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
     }
 

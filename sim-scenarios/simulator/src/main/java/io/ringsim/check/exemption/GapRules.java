@@ -86,11 +86,11 @@ final class GapRules {
         }
     }
 
-    /** Adds the gap of a replica that lost its disk or table, and can only get back what the other replicas have. */
+    /** Adds the gap of a replica that lost its disk or its copy, and can only get back what the other replicas have. */
     private void maybeAddLostDiskGap(Loss loss) {
         var replicas = rings.replicasAt(loss.at(), partition);
         if (replicas.contains(loss.node())) {
-            var exemption = Rule.LOST_DISK.because(loss.toString());
+            var exemption = ReplicaRules.lostCopy(loss);
             addLostCopyGap(
                     exemption, loss.node(), loss.at(), loss.at(), without(replicas, loss.node()), sourcesOfRestore());
         }

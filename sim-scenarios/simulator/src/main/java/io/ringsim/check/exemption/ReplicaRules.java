@@ -243,7 +243,11 @@ public final class ReplicaRules {
     private Optional<Exemption> lostDisk(AcknowledgedWrite write, NodeId node) {
         return history.losses()
                 .findEmptying(node, write.partition(), write.began())
-                .map(loss -> Rule.LOST_DISK.because(loss.toString()));
+                .map(ReplicaRules::lostCopy);
+    }
+
+    static Exemption lostCopy(Loss loss) {
+        return (loss.kind() == Loss.Kind.BIT_ROT ? Rule.BIT_ROT : Rule.LOST_DISK).because(loss.toString());
     }
 
     /**

@@ -90,7 +90,7 @@ final class BitRotGenerator {
         boolean hasRows = scenario.keyspaces().stream()
                 .anyMatch(keyspace -> !keyspace.rowTables().isEmpty());
         return hasRows
-                && scenario.profile().has(Improvement.REFETCHES_CORRUPT_TABLES)
+                && scenario.profile().has(Improvement.SALVAGES_CORRUPT_TABLES)
                 && new PlannedRing(scenario).hasRedundantReplicas()
                 && scenario.timeline().stream().map(Step::action).noneMatch(BitRotGenerator::leavesReplicaWithoutData);
     }

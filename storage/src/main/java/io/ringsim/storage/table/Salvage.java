@@ -1,0 +1,155 @@
+package io.ringsim.storage.table;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.probe.Probe;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.disk.CorruptFileException;
+import io.ringsim.storage.sstable.SSTableId;
+import io.ringsim.storage.sstable.SSTableOrigin;
+import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.sstable.SSTableVerifier;
+import io.ringsim.storage.sstable.Scrubber;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends the quarantine of a table. Replaces each corrupt SSTable with its readable partitions, and records the tokens of the
+ * others as {@link IncompleteRanges} in the same manifest. Runs on the compaction queue, between the steps of compactions.
+ */
+public final class Salvage {
+    private static final Logger LOG = LoggerFactory.getLogger(Salvage.class);
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+
+    private final TableStore store;
+    private final TableContext context;
+    private final SSTables sstables;
+
+    Salvage(TableStore store, TableContext context, SSTables sstables) {
+        this.store = store;
+        this.context = context;
+        this.sstables = sstables;
+    }
+
+    /** Replaces a lost manifest at once, so that a starting store can replay its commit log, and starts the rest. */
+    void onAllowed() {
+        try {
+            replaceLostManifest();
+        } catch (IOException failure) {
+            context.work().recordFailure(failure); // the salvage repeats the step
+        }
+        if (store.quarantineCause().isPresent() || !localLosses().isEmpty()) {
+            maybeStart();
+        }
+    }
+
+    /** Salvages the table in the background, if that is allowed, until it succeeds. */
+    void maybeStart() {
+        if (context.salvage().isAllowed()) {
+            startAfter(Duration.ZERO);
+        }
+    }
+
+    private void startAfter(Duration delay) {
+        context.io()
+                .runAfter(
+                        delay,
+                        Io.TaskQueue.COMPACTION,
+                        () -> run(/* verifiesAll= */ false),
+                        Io.Outcome.of(any -> {}, this::retry));
+    }
+
+    private void retry(IOException reason) {
+        LOG.warn(
+                "could not salvage {}, will retry in a minute: {}",
+                store.table().id(),
+                reason.getMessage());
+        startAfter(RETRY_DELAY);
+    }
+
+    /** Verifies all SSTables, and salvages the corrupt ones. Completes with 0. */
+    public void scrub(Io.Outcome<? super Long> outcome) {
+        context.io().run(Io.TaskQueue.COMPACTION, () -> run(/* verifiesAll= */ true), outcome);
+    }
+
+    private long run(boolean verifiesAll) throws IOException {
+        return store.availability().runUnlessDropped(() -> salvageSuspects(verifiesAll), /* fallback= */ 0L);
+    }
+
+    private long salvageSuspects(boolean verifiesAll) throws IOException {
+        store.checkOpen();
+        var cause = store.quarantineCause();
+        var named = cause.flatMap(corrupt -> QuarantineMark.sstableOf(corrupt.path()));
+        replaceLostManifest();
+        for (var id : sstables.currentManifest().sstables()) {
+            boolean isSuspect = verifiesAll || named.map(id::equals).orElse(cause.isPresent());
+            if (isSuspect || findLive(id).isEmpty()) {
+                salvageIfCorrupt(id);
+            }
+        }
+        var lost = localLosses();
+        if (!lost.isEmpty()) {
+            context.salvage().onLocalLoss(store.table().id(), lost);
+            store.changeIncomplete(old -> old.without(lost));
+        }
+        if (cause.isPresent()) {
+            store.availability().endQuarantine();
+            store.indexes().buildMissing();
+        }
+        return 0;
+    }
+
+    private void replaceLostManifest() throws IOException {
+        if (sstables.isManifestLost()) {
+            store.changeIncomplete(UnaryOperator.identity());
+            LOG.warn(
+                    "{} has lost its manifest or its directory, and is incomplete everywhere",
+                    store.table().id());
+        }
+    }
+
+    private List<TokenRange> localLosses() {
+        return LocalStore.isSystemTable(store.table().id()) ? store.incomplete().ranges() : List.of();
+    }
+
+    /** Returns the reader of a listed SSTable, or none if it could not be opened. */
+    private List<SSTableReader> findLive(SSTableId id) {
+        return store.view().sstables().stream()
+                .filter(live -> live.id().equals(id))
+                .toList();
+    }
+
+    private void salvageIfCorrupt(SSTableId id) throws IOException {
+        var live = findLive(id);
+        var problems = SSTableVerifier.verify(context.disk(), sstables.directory(), id);
+        if (problems.isEmpty() && !live.isEmpty()) {
+            return;
+        }
+        try (var scrubber = new Scrubber(context.disk(), sstables.directory(), id, store.table(), store.partitioner());
+                var writer = store.newSSTable(scrubber.expectedPartitions())) {
+            var lost = scrubber.copyTo(writer);
+            if (!lost.isEmpty() && !LocalStore.isSystemTable(store.table().id())) {
+                sstables.linkAside(id);
+            }
+            var copy = writer.partitions() == 0 ? List.<SSTableReader>of() : List.of(writer.finish(SSTableOrigin.NONE));
+            store.publish(live, copy, () -> store.tracker().replaceCorrupt(id, live, copy, lost, store.availability()));
+            store.availability().onSalvaged(id);
+            if (live.isEmpty()) {
+                store.indexes().detach(id);
+                sstables.delete(id);
+            }
+            Probe.SSTABLE_SALVAGED.reach();
+            LOG.warn(
+                    "salvaged {} of the corrupt SSTable {} of {}, and lost {}; check the disk: {}",
+                    Amounts.count(writer.partitions(), "partition"),
+                    id,
+                    store.table().id(),
+                    Amounts.count(lost.size(), "token range"),
+                    problems.stream().map(CorruptFileException::finding).toList());
+        }
+    }
+}

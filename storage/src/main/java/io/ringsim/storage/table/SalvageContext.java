@@ -1,0 +1,70 @@
+package io.ringsim.storage.table;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.data.TableId;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The state that the {@linkplain Salvage salvages} of all tables of a store share. Thread-safe. */
+public final class SalvageContext {
+    private final boolean isEnabled;
+    private final AtomicLong hintLosses = new AtomicLong();
+    private volatile @Nullable Collection<TableStore> tables;
+
+    /** Creates the context of a store that does not salvage yet, and never does unless it is enabled. */
+    public SalvageContext(boolean isEnabled) {
+        this.isEnabled = isEnabled;
+    }
+
+    /** Returns whether the store salvages corrupt SSTables, at the latest when its ring has agreed on format 2. */
+    boolean isEnabled() {
+        return isEnabled;
+    }
+
+    /** Returns whether the store salvages corrupt SSTables now. */
+    public boolean isAllowed() {
+        return tables != null;
+    }
+
+    /**
+     * Starts to salvage, if that is enabled. Call this once no host can return to a release of format 1. Blocks on the disk.
+     *
+     * @param allTables a live view of the store's tables
+     */
+    public void allow(Collection<TableStore> allTables) {
+        if (isEnabled && tables == null) {
+            tables = allTables;
+            allTables.forEach(table -> table.salvage().onAllowed());
+        }
+    }
+
+    /** Returns how often the store has lost hints since it was opened. */
+    public long hintLosses() {
+        return hintLosses.get();
+    }
+
+    /**
+     * Passes on the loss of a node-local table, which no repair fills. A replica that has forgotten its Paxos votes must
+     * not vote again, so their tokens become incomplete in every replicated table. A batchlog entry has a second replica.
+     */
+    void onLocalLoss(TableId local, List<TokenRange> lost) throws IOException {
+        if (local.equals(LocalStore.HINTS.id())) {
+            hintLosses.incrementAndGet();
+        } else if (local.equals(LocalStore.PAXOS.id())) {
+            for (var table : requireNonNull(tables)) {
+                if (!LocalStore.isSystemTable(table.table().id())) {
+                    table.availability()
+                            .runUnlessDropped(
+                                    () -> table.changeIncomplete(old -> old.withLoss(lost, table.nowSeconds())),
+                                    /* fallback= */ false);
+                }
+            }
+        }
+    }
+}
