@@ -99,7 +99,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
-          description: ringsim info names the file. Repair the node, which fetches the table from the other replicas.
+          description: ringsim info names the file, and says why the node has not salvaged it.
+
+      - alert: RingSimTableIncomplete
+        expr: ringsim_tables_incomplete > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.node }} has lost data of {{ $value }} tables to a corrupt or missing file."
+          description: Check the disk. Repair the node, which fills the lost ranges from the other replicas.
 
       # Three times the default repair-interval.
       - alert: RingSimRepairOverdue

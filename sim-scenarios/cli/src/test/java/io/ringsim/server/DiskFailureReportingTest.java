@@ -133,38 +133,71 @@ class DiskFailureReportingTest {
     }
 
     @Test
-    void aQuarantinedTableIsLoggedOncePerHostStartUntilItsDirectoryIsRemoved() throws IOException {
+    void anIncompleteTableIsReportedAndRepairedWithoutACommand() throws IOException {
         try (var hosts = three(23)) {
             var writes = new AcknowledgedWrites(hosts);
             writes.write(50, 1);
             hosts.stop(1);
-            damage(hosts.disk(1, NODE));
+            damage(hosts.disk(1, NODE), "data/shop/orders");
             hosts.start(1);
             assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
             assertThat(writes.missing(1)).isEmpty();
-            hosts.runFor(Duration.ofSeconds(10));
 
-            assertThat(problem(hosts)).contains("table shop.orders is quarantined");
-            assertThat(reported("host1-1: table shop.orders is quarantined")).hasSize(1);
-
-            hosts.stop(1);
-            hosts.start(1);
-            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
-            hosts.runFor(Duration.ofSeconds(10));
-
-            assertThat(problem(hosts)).contains("table shop.orders is quarantined");
-            assertThat(StatusPage.STATUS.text(hosts.ring(1).orElseThrow())).contains("shop.orders is quarantined");
-            assertThat(Scraped.of(hosts, 1, new RequestMetrics()).value("ringsim_tables_quarantined{node=\"host1-1\"}"))
+            assertThat(problem(hosts)).contains("table shop.orders has lost data");
+            assertThat(StatusPage.STATUS.text(hosts.ring(1).orElseThrow())).contains("shop.orders has lost data");
+            assertThat(Scraped.of(hosts, 1, new RequestMetrics()).value("ringsim_tables_incomplete{node=\"host1-1\"}"))
                     .isEqualTo(1);
-            assertThat(reported("host1-1: table shop.orders is quarantined")).hasSize(2);
 
-            assertThat(problem(hosts)).contains("move the table's directory out");
-            hosts.stop(1);
-            TableDirectories.delete(hosts.disk(1, NODE), "data/shop/orders");
-            hosts.start(1);
-            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            hosts.runFor(MINUTES);
+
             assertThat(problem(hosts)).isEmpty();
+            assertThat(reported("of the corrupt SSTable")).hasSize(1);
             assertThat(writes.missing(1)).isEmpty();
+        }
+    }
+
+    @Test
+    void replicasWhoseTableDirectoriesHaveVanishedNeverReportARowAsAbsent() throws IOException {
+        try (var hosts = three(25)) {
+            var writes = new AcknowledgedWrites(hosts);
+            writes.write(50, 1);
+            for (int host : List.of(1, 2)) {
+                hosts.stop(host);
+                hosts.start(host); // so that the commit log no longer has the rows
+                assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            }
+            for (int host : List.of(1, 2)) {
+                hosts.stop(host);
+                TableDirectories.delete(hosts.disk(host, new NodeId("host" + host + "-1")), "data/shop/orders");
+            }
+            List.of(1, 2).forEach(hosts::start);
+
+            assertThat(writes.missing(3)).isEmpty();
+            assertThat(reported("shop.orders has lost its manifest or its directory"))
+                    .hasSize(2);
+            assertThat(reported("writes may be lost")).isNotEmpty();
+        }
+    }
+
+    @Test
+    void aLostHintStartsARepair() throws IOException {
+        try (var hosts = three(26)) {
+            hosts.stop(3);
+            new AcknowledgedWrites(hosts).write(50, 1);
+            hosts.runFor(Duration.ofSeconds(30));
+            hosts.stop(1);
+            damage(hosts.disk(1, NODE), "data/system/hints");
+            log.setLevel(Level.INFO);
+            List.of(1, 3).forEach(hosts::start);
+            hosts.runFor(MINUTES);
+
+            assertThat(reported("of the corrupt SSTable"))
+                    .singleElement()
+                    .asString()
+                    .contains("system.hints");
+            assertThat(reported("the scheduled repair of host1-1 has completed"))
+                    .hasSize(1);
+            assertThat(problem(hosts)).isEmpty();
         }
     }
 
@@ -208,10 +241,10 @@ class DiskFailureReportingTest {
         disk.flip("commitlog/" + disk.list("commitlog").get(0), 100, 3);
     }
 
-    private static void damage(SimulatedDisk disk) throws IOException {
-        for (var name : disk.list("data/shop/orders")) {
+    private static void damage(SimulatedDisk disk, String directory) throws IOException {
+        for (var name : disk.list(directory)) {
             if (name.endsWith("Data.db")) {
-                disk.flip("data/shop/orders/" + name, 100, 3);
+                disk.flip(directory + "/" + name, 100, 3);
             }
         }
     }

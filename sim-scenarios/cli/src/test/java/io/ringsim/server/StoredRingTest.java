@@ -135,12 +135,13 @@ class StoredRingTest {
         start(1, 1, 3);
         awaitUp(3);
         try (var session = TestHosts.driver("127.0.0.1", cqlPort).build()) {
+
             for (var keyspace : List.of("once", "twice", "refetched")) {
                 assertThatThrownBy(() -> rows(session, ALL, keyspace + ".notes"))
                         .hasMessageContaining("failure");
-            }
-            for (var keyspace : List.of("once", "refetched")) {
-                admin(1, "repair --node h1-2 --keyspace " + keyspace);
+                // The repair fails until the nodes have agreed on format 2.
+                Wait.untilAsserted(
+                        keyspace + " is repaired", () -> admin(1, "repair --node h1-2 --keyspace " + keyspace));
                 assertThat(rows(session, ALL, keyspace + ".notes")).isEqualTo(all);
             }
         }

@@ -3,6 +3,9 @@ package io.ringsim.host;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.host.metrics.HostMetrics;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +31,15 @@ final class DamageRepairs {
         knownHintLosses.put(node, store.hintLosses());
         if (hasLostHints || !store.incomplete().isEmpty()) {
             context.spawn(RepairScheduler.once(schedule, context.getSelf(), node), name);
+        }
+    }
+
+    /** Logs what a repair could not restore, because no operator watches a scheduled one. */
+    void onProgress(Node.OperationProgressed progress) {
+        if (progress.request() instanceof Repair
+                && progress.event() instanceof Operation.Step step
+                && (step.isWarning() || !step.missing().isEmpty())) {
+            context.getLog().warn("the repair of {}: {}", progress.node(), step.text());
         }
     }
 }

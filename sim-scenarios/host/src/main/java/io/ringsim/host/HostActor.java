@@ -483,6 +483,8 @@ final class HostActor extends AbstractBehavior<Command> {
             joins.maybeReportFailedAddition(progress.node(), progress.request(), ended.outcome());
         } else if (event instanceof Node.Streamed streamed) {
             streams.onEvent(streamed.node(), streamed.event());
+        } else if (event instanceof Node.OperationProgressed progress) {
+            damageRepairs.onProgress(progress);
         }
         watchers.forEach(watcher -> watcher.tell(event));
         return this;

@@ -50,6 +50,8 @@ class StoreProblemsTest {
                 1,
                 Optional.of("no space left"),
                 new TreeMap<>(),
+                new TreeMap<>(),
+                0,
                 List.of(),
                 new TreeMap<>());
         return StoreProblems.of(new TreeMap<>(Map.of(NODE, store)), SETTINGS, disks)

@@ -11,6 +11,7 @@ import io.ringsim.process.RingInspector;
 import io.ringsim.process.Shutdown;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Recovery;
+import io.ringsim.storage.Coverage;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,15 +143,18 @@ public final class LossHistory {
                 /* keptHints= */ List.of()));
     }
 
-    /** Records that a node has lost its copies of the written partitions in incomplete ranges, which it has not served since. */
+    /** Records that a node has lost its copies of the initial and the written partitions in incomplete ranges, which it has not served since. */
     void beforeFill(NodeId node, Recovery.BeginFill fill) {
         var copies = new TreeMap<PartitionId, Loss.Copy>();
-        for (var partition : partitions) {
-            boolean isInTable =
-                    partition.table().withoutIncarnation().equals(fill.table().withoutIncarnation());
-            if (isInTable
-                    && fill.ranges().stream()
-                            .anyMatch(range -> range.contains(partition.key().token()))) {
+        var table = fill.table().withoutIncarnation();
+        var known = new ArrayList<>(partitions);
+        ((RowsNodeDisk) ring.node(node).disk())
+                .initialRows(table)
+                .ifPresent(rows -> rows.keys().forEach(key -> known.add(new PartitionId(table, key))));
+        var lost = Coverage.of(fill.ranges());
+        for (var partition : known) {
+            if (partition.table().withoutIncarnation().equals(table)
+                    && lost.contains(partition.key().token())) {
                 copies.put(partition, new Loss.Copy(Optional.empty(), Optional.empty(), /* isOnAllOthers= */ false));
             }
         }

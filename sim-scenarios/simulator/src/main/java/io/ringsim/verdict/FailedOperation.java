@@ -96,7 +96,7 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
                         repairRestores
                                 ? "add " + repair + " before the step" + orRetry
                                 : "replace " + culprit + " first, with { fault: crash } and { do: replace }";
-                    case NO_HEALTHY_REPLICA -> "keep more replicas up and free of bit-rot, or raise replication_factor";
+                    case NO_HEALTHY_REPLICA -> "repair with all replicas, or keep more of them up and free of bit-rot";
                     case MISSING_DATA -> "add " + repair + " after the step";
                     case DISK_FULL ->
                         hasDiskFullFault

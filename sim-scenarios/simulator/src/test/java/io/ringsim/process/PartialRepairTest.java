@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Repairs a keyspace in which one table is corrupt on two of three replicas, so that it cannot be refetched. */
+/** Repairs a keyspace in which one table is corrupt on two of three replicas, which do not salvage it, as in a ring of format 1. */
 @Tag("full")
 class PartialRepairTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -59,7 +59,9 @@ class PartialRepairTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theOtherTablesAreRepairedAndRecordedAndTheRepairFails(boolean isPrimaryRange) {
-        try (var cql = new CqlRing(RingSettings.defaults(), 1)) {
+        var defaults = RingSettings.defaults();
+        var tuning = defaults.tuning().with(defaults.engine().withSalvagesCorruptTables(false));
+        try (var cql = new CqlRing(defaults.with(tuning), 1)) {
             HEALTHY.forEach(table -> cql.define("CREATE TABLE ks." + table + " (p int PRIMARY KEY)"));
             cql.withoutN3(
                     () -> HEALTHY.forEach(table -> cql.execute("INSERT INTO ks." + table + " (p) VALUES (1)", QUORUM)));

@@ -179,7 +179,7 @@ class RowsRingTest {
                     .isNotEmpty()
                     .noneMatch(entry -> entry.result().completed());
             assertThat(names.stream()
-                            .filter(name -> ring.node(name).disk().damage().isPresent()))
+                            .filter(name -> ring.damageOf(ring.node(name)).isPresent()))
                     .isNotEmpty();
             Rings.expect(
                     RingInvariants.viewsAgree(ring),

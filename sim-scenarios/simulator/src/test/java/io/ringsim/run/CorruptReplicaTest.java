@@ -11,8 +11,9 @@ import io.ringsim.operation.Operation.Cause;
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.WarningKind;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,43 +47,61 @@ class CorruptReplicaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node: n1", "node: n2", "node: n1, primary_range: true", "node: n1, hosts: 'n1,n2'"})
-    void anyRepairThatMeetsTheTableFetchesAllRangesOfItsReplica(String options) {
-        run("""
-              - { at: 10s, do: repair, %s }
+    @ValueSource(strings = {"n1", "n2 n3"})
+    void repairsThatCoverTheRangesOfTheReplicaFillThem(String coordinators) {
+        var repairs = Stream.of(coordinators.split(" ", -1))
+                .map(node -> "  - { after: previous, do: repair, node: " + node + " }\n");
+        run(repairs.collect(Collectors.joining()) + """
               - { after: previous, do: decommission, node: n1 }
             expect: [ { replicas_agree: true } ]
-            """.formatted(options));
+            """);
     }
 
     @Test
-    void aDecommissionFailsAtOnceIfANewReplicaIsCorruptAndCompletesAfterARepair() {
-        var result = run("""
+    void anIncompleteReplicaReceivesNewRanges() {
+        run("""
               - { at: 10s, do: cleanup, node: n1 }
               - { at: 20s, do: decommission, node: n2 }
               - { after: previous, do: repair, node: n3 }
-              - { after: previous, do: decommission, node: n2 }
+            expect: [ { operation: cleanup n1, outcome: failed }, { node: n2, state: LEFT }, { replicas_agree: true } ]
+            """);
+    }
+
+    @Test
+    void anIncompleteReplicaIsNoSourceOfAStreamUntilARepair() {
+        var result = run("""
+              - { at: 10s, do: cleanup, node: n1 }
+              - { at: 20s, do: decommission, node: n1 }
+              - { after: previous, do: repair, node: n1 }
+              - { after: previous, do: decommission, node: n1 }
             expect:
               - { operation: cleanup n1, outcome: failed }
-              - { operation: decommission n2, outcome: failed, within: 10s }
-              - { node: n2, state: LEFT }
+              - { operation: decommission n1, outcome: failed, within: 10s }
+              - { node: n1, state: LEFT }
             """);
 
         assertFailure(result.operations().get(1), Cause.CORRUPT_REPLICA, "n1");
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 0s", "3, 5s"})
-    void aRepairWithTooFewHealthyReplicasFailsAndChangesNothing(int replicas, String secondFault) {
+    @Test
+    void aRepairWithoutEnoughCompleteReplicasFails() {
         var result = run("""
-              - { at: %s, fault: bit-rot, node: n2, files: 100 }
-              - { at: 10s, do: repair, node: n1 }
+              - { at: 10s, do: repair, node: n1, hosts: 'n1,n2' }
             expect: [ { operation: repair n1, outcome: failed } ]
-            """.formatted(secondFault), "keyspaces.shop.replication.replication_factor=" + replicas);
+            """);
 
         assertFailure(result.operations().get(0), Cause.NO_HEALTHY_REPLICA, "n1");
-        assertThat(result.operations().get(0).sessions()).isEmpty();
-        assertThat(result.operations().get(0).ended()).isLessThan(Duration.ofSeconds(11));
+        assertThat(result.warnings()).anyMatch(warning -> warning.kind() == WarningKind.CORRUPT_TABLE);
+    }
+
+    @Test
+    void aRepairWithAllReplicasReportsWhatTwoOfThemHaveLost() {
+        run("""
+              - { at: 5s, fault: bit-rot, node: n2, files: 100 }
+              - { at: 10s, do: repair, node: n1 }
+              - { after: previous, do: repair, node: n2 }
+            expect: [ { operation: repair n1, outcome: incomplete }, { replicas_agree: true } ]
+            """);
     }
 
     @ParameterizedTest
@@ -103,7 +122,7 @@ class CorruptReplicaTest {
     void aReplicaThatCrashesInTheMiddleAnswersNoReadUntilTheNextRepair() {
         run("""
               - { at: 10s, do: repair, node: n2 }
-              - { when: "n1 reaches refetch-begun", fault: crash, node: n1, restart_after: 2s }
+              - { when: "n1 reaches sstable-salvaged", fault: crash, node: n1, restart_after: 2s }
               - { at: 40s, do: bootstrap, node: n5, retry: 10s }
             workload: { clients: 2, rate: 10/s, mix: { writes: 50%, adds: 30% }, keys: { count: 10 }, for: 90s }
             expect:
@@ -115,7 +134,7 @@ class CorruptReplicaTest {
     }
 
     @Test
-    void aRefetchAlsoRestoresTheRangesThatAFailedChangeHasAlreadyStreamed() {
+    void aRepairFillsAReplicaWhileAFailedChangeIsPending() {
         run("""
               - { at: 10s, do: decommission, node: n2 }
               - { when: "n2 reaches change-streamed", fault: partition, between: [n2, all], for: 2m }
@@ -126,14 +145,14 @@ class CorruptReplicaTest {
     }
 
     @Test
-    void aJoiningNodeIsRepairedAndReceivesNoOtherStreamUntilItsRefetchHasEnded() {
+    void aNodeThatLosesDataWhileItJoinsIsFilledAfterwards() {
         var result = run("""
               - { at: 6s, do: repair, node: n1 }
-              - { at: 20s, do: bootstrap, node: n5, retry: 20s }
+              - { at: 40s, do: bootstrap, node: n5, retry: 20s }
               - { when: "n5 reaches files-added", fault: bit-rot, node: n5, files: 100 }
-              - { when: "n5 reaches refetch-begun", fault: partition, between: [n5, n2], for: 30s }
+              - { at: 3m, do: repair, node: n5 }
             model: { stream_throughput_outbound: 1KiB/s }
-            expect: [ { operation: bootstrap n5, outcome: failed, at_fault: n5 }, { node: n5, state: NORMAL } ]
+            expect: [ { node: n5, state: NORMAL }, { replicas_agree: true } ]
             """);
 
         assertThat(result.warnings()).noneMatch(warning -> warning.kind() == WarningKind.CORRUPT_TABLE);

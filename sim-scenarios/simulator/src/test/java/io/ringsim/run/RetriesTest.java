@@ -93,13 +93,14 @@ class RetriesTest {
 
     @Tag("full")
     @Test
-    void theOperatorReportsThatNoRepairCanRestoreALoneReplica() {
+    void theRowsThatALoneReplicaHasLostFailTheRun() {
         var result = run("""
               - { at: 5s, fault: bit-rot, node: n1, files: 100 }
               - { at: 10s, do: decommission, node: n1, retry: 1m }
             """, "keyspaces.shop.replication.replication_factor=1");
 
-        assertThat(result.failedOperation().orElseThrow().failure().cause()).isEqualTo(Cause.NO_HEALTHY_REPLICA);
+        assertThat(result.reason()).contains("a replica lacks data of its ranges");
+        assertThat(result.warnings()).anyMatch(warning -> warning.toString().contains("writes may be lost"));
     }
 
     @Test

@@ -57,6 +57,7 @@ class SuitesTest {
         "deletes, 42",
         "hints, 2",
         "corrupt-rows, 1",
+        "bit-rot, 1",
         "long-absence, 1",
         "disks, 10",
         "rebuild, 1",

@@ -254,7 +254,7 @@ final class FillSteps {
                     + " completely there, so writes may be lost, and deleted rows may have returned";
             var data = new MissingData(plan.replica(), session.keyspace(), plan.atRisk(), reason);
             missing.add(data);
-            operation.owner().tell(new Operation.Step(data.toString(), List.of(data), /* isWarning= */ true));
+            operation.owner().tell(new Operation.Step(data.toString(), List.of(data), /* isWarning= */ false));
         } else if (plan.state().purgesByTime()) {
             steps.report(new MovementWarning.Other(plan.table()
                     + " purges tombstones by time alone, so deleted rows may have returned in the ranges that "

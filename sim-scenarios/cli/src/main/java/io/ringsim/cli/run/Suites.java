@@ -31,6 +31,7 @@ final class Suites {
             "disks",
             "hints",
             "corrupt-rows",
+            "bit-rot",
             "abandoned",
             "long-absence",
             "rebuild",

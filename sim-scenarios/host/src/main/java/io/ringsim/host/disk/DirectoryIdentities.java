@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * that never decreases, and that must lie within the range that the catalog allows.
  */
 public final class DirectoryIdentities {
-    static final String REPAIR_ADVICE =
-            "repair the nodes; if ringsim info shows a quarantined table, first follow its remedy";
+    static final String REPAIR_ADVICE = "repair the nodes";
 
     /** The file with which an operator accepts missing and old directories, once. */
     private static final String ACCEPT_FILE = "accept-directories";

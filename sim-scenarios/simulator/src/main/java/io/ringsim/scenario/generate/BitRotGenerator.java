@@ -7,18 +7,17 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RandomSteps;
+import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.BitRot;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Generates at most one {@link BitRot} for a run, and the repair of its node after the last fault. A second corrupt
- * replica could make that repair impossible.
- */
+/** Generates {@link BitRot} on up to three nodes, and the repair of each after the last fault. */
 final class BitRotGenerator {
     private static final double PROBABILITY = 0.8;
 
@@ -28,9 +27,11 @@ final class BitRotGenerator {
     /** Exceeds the SSTables of a small node, so that a read soon detects the damage. */
     private static final int ALL_FILES = 100;
 
+    private static final List<Integer> NODE_COUNTS = List.of(1, 2, 2, 3);
+
     private BitRotGenerator() {}
 
-    /** Returns the scenario with the two steps, or unchanged if a repair might not succeed in it. */
+    /** Returns the scenario with the steps, or unchanged if a repair might not succeed in it. */
     static Scenario addTo(Scenario scenario, RandomSteps settings, Randomness random) {
         if (!settings.kinds().contains(BitRot.NAME)
                 || !isRepairable(scenario)
@@ -42,13 +43,13 @@ final class BitRotGenerator {
         if (dying.size() > 1 || (dying.size() == 1 && !random.withProbability(DYING_NODE_PROBABILITY))) {
             return scenario;
         }
-        var node = dying.isEmpty() ? random.pick(scenario.ring().nodes()).node() : dying.get(0);
-        var start = new FaultPlacer(scenario, settings, random)
-                .place(settings.from())
-                .start();
-        var fault = new BitRot(node, random.pick(List.of(1, ALL_FILES, ALL_FILES)));
+        var nodes = dying.isEmpty() ? pickNodes(scenario, random) : dying;
+        var placer = new FaultPlacer(scenario, settings, random);
         var steps = new ArrayList<>(scenario.timeline());
-        steps.add(new Step(new Step.At(start), fault));
+        for (var node : nodes) {
+            var fault = new BitRot(node, random.pick(List.of(1, ALL_FILES, ALL_FILES)));
+            steps.add(new Step(new Step.At(placer.place(settings.from()).start()), fault));
+        }
 
         // The repair follows the last topology change, because it would rescue a change that hangs on the corrupt
         // table.
@@ -59,9 +60,19 @@ final class BitRotGenerator {
             repairStart = new Step.After(Step.PREVIOUS, settings.until(), Optional.empty());
         }
         var factory = new GeneratedSteps(scenario, settings);
-        steps.add(
-                new Step(repairStart, factory.request(OperationKind.REPAIR, node), Optional.of(factory.retryDelay())));
+        for (var node : nodes) {
+            steps.add(new Step(
+                    repairStart, factory.request(OperationKind.REPAIR, node), Optional.of(factory.retryDelay())));
+            repairStart = new Step.After(Step.PREVIOUS, Duration.ZERO, Optional.empty());
+        }
         return scenario.withTimeline(steps);
+    }
+
+    private static List<NodeId> pickNodes(Scenario scenario, Randomness random) {
+        var nodes = new ArrayList<>(
+                scenario.ring().nodes().stream().map(RingSpec.Node::node).toList());
+        random.shuffle(nodes);
+        return nodes.subList(0, Math.min(nodes.size(), random.pick(NODE_COUNTS)));
     }
 
     /** Returns empty if a step cannot be moved to the end of the timeline, because steps refer to each other. */
@@ -85,7 +96,7 @@ final class BitRotGenerator {
         return nodes;
     }
 
-    /** Returns whether the profile can refetch a table, and every row has other replicas with their data. */
+    /** Returns whether the profile can fill incomplete ranges, and every row has other replicas with their data. */
     private static boolean isRepairable(Scenario scenario) {
         boolean hasRows = scenario.keyspaces().stream()
                 .anyMatch(keyspace -> !keyspace.rowTables().isEmpty());
