@@ -96,6 +96,10 @@ outcomes:
     result: The operation fails, and a retry completes it.
     retry: ", retry: 20s"
     expect: "$fails\n$completes"
+  received:
+    result: The damaged node only receives, so the operation completes. A repair then fills its lost ranges.
+    preparation: "  - { at: 90s, do: repair, node: $node }\n  - { when: \"$node reaches ranges-filled\", do: flush, node: $node, retry: 20s }\n"
+    expect: $completes
   failed:
     result: The fault has no end, so the operation fails.
     expect: $fails
@@ -112,6 +116,7 @@ cells:
   "rebuild-disk-full-peer-.*": { excluded: "The node only sends, and a rebuild does not change the metadata log." }
   "(bootstrap|replace|move)-disk-full-peer-sizes|decommission-disk-full-mover-sizes":
     { excluded: "The node only sends, and without rows its disk does not store the metadata log." }
+  "decommission-bit-rot-peer-.*|rebuild-bit-rot-mover-.*": { outcome: received }
   # With a dead and a corrupt replica, a repair needs a factor of 4: two healthy replicas then have every write of a quorum.
   "(replace|remove)-bit-rot-.*": { outcome: retried, replicas: 4 }
   ".*-corrupt-file-.*": { outcome: resent }

@@ -123,16 +123,21 @@ class ReturningHostsTest {
         assertStartsOnceAccepted();
     }
 
-    @Test
-    void aHostWithoutTheDirectoryOfATableNamesIt() throws IOException {
-        start("");
-        hosts.stop(3);
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void aTableWithoutItsDirectoryIsIncompleteUntilARepair(boolean isAccepted) throws IOException {
+start("repair-interval = off");
+hosts.stop(3);
+TableDirectories.delete(hosts.disk(3, NODE), ORDERS);
+if (isAccepted) {
+new LinesFile(hosts.disk(3, OWN_DISK), "accept-directories").write(List.of());
+}
 
-        TableDirectories.delete(hosts.disk(3, NODE), ORDERS);
+assertThat(refusal()).isEmpty();
+restart();
 
-        assertThat(refusal().orElseThrow()).contains(ORDERS + " is missing");
-        assertStartsOnceAccepted();
-    }
+assertThat(hosts.state(3).orElseThrow().nodes().get(0).problem()).get().asString().contains("shop.orders has lost data");
+}
 
     @Test
     void aHostWithAnOldCopyOfATableNamesIt() throws IOException {

@@ -88,7 +88,7 @@ public final class Inventory {
      * Replaces the file and returns true. If the disk is full, deletes the file instead and returns false, because the
      * commit log must be able to free a segment on a full disk.
      */
-    private static boolean write(Disk disk, SortedMap<String, Long> versions) throws IOException {
+    public static boolean write(Disk disk, SortedMap<String, Long> versions) throws IOException {
         var text = new StringBuilder();
         versions.forEach(
                 (path, version) -> text.append(version).append(' ').append(path).append('\n'));

@@ -1,5 +1,6 @@
 package io.ringsim.host.disk;
 
+import io.ringsim.storage.MissingData;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -104,7 +105,7 @@ public final class DirectoryKeeper {
     }
 
     /**
-     * Deletes the host's run-time counters and the nodes' inventories, if the operator has accepted the directories as
+     * Resets the host's run-time counters and the nodes' inventories, if the operator has accepted the directories as
      * they are. Both would otherwise report the loss that the operator has accepted. Must be called before the nodes
      * start.
      */
@@ -112,7 +113,7 @@ public final class DirectoryKeeper {
         if (DirectoryIdentities.hasAcceptFile(disks)) {
             RunTimes.reset(disks.ofHost());
             for (var node : DirectoryIdentities.nodes(settings, disks)) {
-                Inventory.delete(disks.of(node).disk());
+                MissingData.accept(disks.of(node).disk(), settings.partitioner());
             }
         }
     }
