@@ -53,21 +53,22 @@ public final class MissingData {
     }
 
     /** Accepts all losses. Keeps only the tables whose directories are missing in the inventory, if the store will mark them as incomplete. */
-public static void accept(Disk disk, Partitioner partitioner) throws IOException {
-var vanished = new TreeMap<String, Long>();
-for (var entry : Inventory.read(disk).entrySet()) {
-if (isTable(entry.getKey()) && disk.list(entry.getKey()).isEmpty()) {
-vanished.put(entry.getKey(), entry.getValue());
-}
-}
-if (vanished.isEmpty() || new NodeRecordFile(disk, partitioner).read().metadata().format() == RingFormat.FIRST) {
-Inventory.delete(disk);
-} else {
-Inventory.write(disk, vanished);
-}
-}
+    public static void accept(Disk disk, Partitioner partitioner) throws IOException {
+        var vanished = new TreeMap<String, Long>();
+        for (var entry : Inventory.read(disk).entrySet()) {
+            if (isTable(entry.getKey()) && disk.list(entry.getKey()).isEmpty()) {
+                vanished.put(entry.getKey(), entry.getValue());
+            }
+        }
+        if (vanished.isEmpty()
+                || new NodeRecordFile(disk, partitioner).read().metadata().format() == RingFormat.FIRST) {
+            Inventory.delete(disk);
+        } else {
+            Inventory.write(disk, vanished);
+        }
+    }
 
-private static boolean isTable(String path) {
+    private static boolean isTable(String path) {
         return path.startsWith(TableDirectories.ROOT + "/");
     }
 }

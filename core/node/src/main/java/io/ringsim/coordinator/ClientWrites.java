@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Starts client writes (mutations, batches, counter updates and truncations), hint deliveries and batchlog replays. */
 final class ClientWrites {
@@ -238,7 +239,37 @@ final class ClientWrites {
             client.tell(rejection.get());
             return;
         }
-        var leader = requests.planner().counterLeader(updateCounter.increments(), updateCounter.ring());
+        sendToLeader(
+                updateCounter,
+                updateCounter.failedLeaders(),
+                client,
+                new Rejection.Other("no live replica can read the counter"));
+    }
+
+    /** Passes an update on to another replica. Cassandra, whose topology is not in a log, fails the update instead. */
+    void onCounterUnreadable(Coordinator.CounterUnreadable unreadable) {
+        var update = unreadable.update();
+        if (update.ring().topology().isPresent() && unreadable.reason() instanceof Rejection.Other) {
+            var failed = Stream.concat(update.failedLeaders().stream(), Stream.of(setup.self()))
+                    .toList();
+            sendToLeader(update, failed, unreadable.client(), unreadable.reason());
+        } else {
+            unreadable.client().tell(new NotCoordinated(unreadable.reason()));
+        }
+    }
+
+    private void sendToLeader(
+            Coordinator.UpdateCounter updateCounter,
+            List<NodeId> failed,
+            WaitingClient<WriteOutcome> client,
+            Rejection ifNoLeader) {
+        var leader = requests.planner()
+                .counterLeader(updateCounter.increments(), updateCounter.ring(), failed)
+                .orElse(null);
+        if (leader == null) {
+            client.tell(new NotCoordinated(ifNoLeader));
+            return;
+        }
         if (leader.equals(setup.self())) {
             leadCounterUpdate(updateCounter, client);
             return;
@@ -249,7 +280,9 @@ final class ClientWrites {
                 "count-",
                 id,
                 ForwardedCounterUpdate.create(id, updateCounter.level(), timeout, client, requests.coordinator()));
-        setup.send(leader, new StorageMessage.CounterMutation(id, updateCounter.increments(), updateCounter.level()));
+        setup.send(
+                leader,
+                new StorageMessage.CounterMutation(id, updateCounter.increments(), updateCounter.level(), failed));
     }
 
     private void leadCounterUpdate(Coordinator.UpdateCounter updateCounter, WaitingClient<WriteOutcome> client) {
@@ -259,6 +292,11 @@ final class ClientWrites {
             @Override
             public void onCounterApplied(Mutation write) {
                 coordinator.tell(replicas.traced(new Coordinator.CounterApplied(updateCounter, client, write)));
+            }
+
+            @Override
+            public void onUnreadable(Rejection reason) {
+                coordinator.tell(new Coordinator.CounterUnreadable(updateCounter, client, reason));
             }
 
             @Override

@@ -303,7 +303,11 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             implements ForNode {}
 
     /** Asks this node to act as the leader of a counter update that a peer forwarded. */
-    public record LeadCounterUpdate(Mutation increments, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
+    public record LeadCounterUpdate(
+            Mutation increments,
+            ConsistencyLevel level,
+            List<NodeId> failedLeaders,
+            ActorRef<? super WriteOutcome> replyTo)
             implements ForNode {}
 
     /** Writes to several partitions. If {@code logged} is true, either all writes are eventually applied, or none. */
@@ -333,9 +337,17 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             ActorRef<? super ConditionalOutcome> replyTo)
             implements ClientRequest {}
 
-    /** Increments counters in one table. */
+    /**
+     * Increments counters in one table.
+     *
+     * @param failedLeaders the replicas that could not read their shard, and have passed the update on
+     */
     public record UpdateCounter(
-            Mutation increments, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super WriteOutcome> replyTo)
+            Mutation increments,
+            ConsistencyLevel level,
+            RingSnapshot ring,
+            List<NodeId> failedLeaders,
+            ActorRef<? super WriteOutcome> replyTo)
             implements ClientRequest {}
 
     /** Truncates a table. All ring members must be up. */
@@ -359,6 +371,10 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     /** Signals that the leader has applied a counter update locally. The resulting mutation is then replicated. */
     record CounterApplied(UpdateCounter count, WaitingClient<WriteOutcome> client, Mutation write) implements Command {}
+
+    /** Signals that this node cannot lead a counter update, because its store has rejected the read of the shard. */
+    record CounterUnreadable(UpdateCounter update, WaitingClient<WriteOutcome> client, Rejection reason)
+            implements Command {}
 
     /** Updates the coordinator's view of the ring. */
     public record RingChanged(RingSnapshot ring) implements Command {}
@@ -462,6 +478,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                         Substep.class, handleWith(step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL)))
                 .onMessage(ReadPart.class, handleWith(reads::readPart))
                 .onMessage(CounterApplied.class, handleWith(writes::onCounterApplied))
+                .onMessage(CounterUnreadable.class, handleWith(writes::onCounterUnreadable))
                 .onMessage(Truncate.class, handleWith(writes::truncate))
                 .onMessage(Traced.class, handleWith(this::runTraced))
                 .onMessage(

@@ -42,6 +42,9 @@ final class CounterTask {
     interface Result {
         void onCounterApplied(Mutation write);
 
+        /** Called if the shard cannot be read. Nothing was written, so another replica may lead the update. */
+        void onUnreadable(Rejection reason);
+
         void onRejected(Rejection reason);
     }
 
@@ -96,7 +99,7 @@ final class CounterTask {
         if (outcome instanceof LocalStore.Rows rows) {
             return writing(incrementPartition(rows.partition(), shardId(rows)));
         }
-        setup.result().onRejected(((LocalStore.Refused) outcome).reason());
+        setup.result().onUnreadable(((LocalStore.Refused) outcome).reason());
         return end();
     }
 

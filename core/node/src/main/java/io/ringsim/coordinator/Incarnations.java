@@ -46,7 +46,11 @@ record Incarnations(Schema schema, boolean resolvesNames, LongSupplier nowSecond
         }
         var counterUpdate = (Coordinator.UpdateCounter) request;
         return new Coordinator.UpdateCounter(
-                bind(counterUpdate.increments()), counterUpdate.level(), ring, counterUpdate.replyTo());
+                bind(counterUpdate.increments()),
+                counterUpdate.level(),
+                ring,
+                counterUpdate.failedLeaders(),
+                counterUpdate.replyTo());
     }
 
     private TableId bind(TableId id) {

@@ -71,7 +71,9 @@ final class PeerRequests {
             }
         } else if (message instanceof StorageMessage.CounterMutation counterUpdate) {
             var replyTo = context.spawnAnonymous(counterResponder(peer, counterUpdate.id()));
-            setup.node().tell(new Coordinator.LeadCounterUpdate(counterUpdate.steps(), counterUpdate.level(), replyTo));
+            setup.node()
+                    .tell(new Coordinator.LeadCounterUpdate(
+                            counterUpdate.steps(), counterUpdate.level(), counterUpdate.failedLeaders(), replyTo));
         } else {
             throw new IllegalStateException("no handler for " + message.kind() + " from " + peer);
         }

@@ -191,16 +191,20 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return ring.planPaxos(keyspace, query.key().token(), serial, coordinatorLocation, isAliveIn(ring));
     }
 
-    /** Returns the leader for a counter update: this node if it is a replica, otherwise the closest live replica. */
-    NodeId counterLeader(Mutation increments, Coordinator.RingSnapshot ring) {
+    /** Returns the leader for a counter update: this node if it is a replica, otherwise the closest live replica. Empty if all have failed. */
+    Optional<NodeId> counterLeader(Mutation increments, Coordinator.RingSnapshot ring, List<NodeId> failed) {
         var view = ring.view();
         var natural = keyspace(increments.keyspace(), ring)
                 .replication()
                 .replicas(view.ring(), increments.key().token());
-        var candidates = natural.stream().filter(isAliveIn(ring)).toList();
-        return natural.contains(self)
-                ? self
-                : Proximity.BY_LOCATION.sort(self, candidates, view::location).get(0);
+        var candidates = natural.stream()
+                .filter(isAliveIn(ring))
+                .filter(replica -> !failed.contains(replica))
+                .toList();
+        return natural.contains(self) && !failed.contains(self)
+                ? Optional.of(self)
+                : Proximity.BY_LOCATION.sort(self, candidates, view::location).stream()
+                        .findFirst();
     }
 
     /**

@@ -252,9 +252,18 @@ public sealed interface StorageMessage extends WireMessage {
         }
     }
 
-    /** Asks a replica to act as the leader of a counter update. */
+    /**
+     * Asks a replica to act as the leader of a counter update.
+     *
+     * @param failedLeaders the replicas that have passed the update on. A release of format 1 passes no update on
+     */
     @WireName("Count")
-    record CounterMutation(long id, Mutation steps, ConsistencyLevel level) implements StorageMessage {
+    record CounterMutation(long id, Mutation steps, ConsistencyLevel level, List<NodeId> failedLeaders)
+            implements StorageMessage {
+        public CounterMutation(long id, Mutation steps, ConsistencyLevel level) {
+            this(id, steps, level, List.of());
+        }
+
         @Override
         public long wireBytes() {
             return HEADER_BYTES + WireSizes.of(steps);

@@ -93,7 +93,7 @@ public sealed interface ClientCommand extends Node.Command {
             implements ClientCommand {
         @Override
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
-            return new Coordinator.UpdateCounter(increments, level, ring, replyTo);
+            return new Coordinator.UpdateCounter(increments, level, ring, List.of(), replyTo);
         }
     }
 

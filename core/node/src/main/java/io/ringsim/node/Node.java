@@ -747,8 +747,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
             return onChangeSchema(new ChangeSchema(change.from(), change.to(), change.replyTo()));
         }
         if (message instanceof Coordinator.LeadCounterUpdate lead) {
-            return coordinate(
-                    new Coordinator.UpdateCounter(lead.increments(), lead.level(), ringSnapshot(), lead.replyTo()));
+            return coordinate(new Coordinator.UpdateCounter(
+                    lead.increments(), lead.level(), ringSnapshot(), lead.failedLeaders(), lead.replyTo()));
         }
         return coordinate(new Coordinator.ReplayBatchlog((Coordinator.Replay) message, ringSnapshot()));
     }

@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.data.TableId;
 import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.host.metrics.HostStreams;
 import io.ringsim.node.Mode;
@@ -15,15 +16,19 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
     private static final List<Keyspace> SHOP = List.of(new Keyspace(
@@ -60,6 +65,44 @@ class ReadinessTest {
 
         assertThat(Readiness.notReadyReason(ring(3, 3, shop, List.of("n2")))).isEmpty();
         assertThat(Readiness.notReadyReason(ring(3, 3, shop, List.of("n4")))).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, 15, false", "orders, 20, true", "items, 15, true"})
+    void onlyReplicasThatAreIncompleteInTheSameTableAndTokenCostAQuorum(String table, int left, boolean isReady) {
+        var stores = Map.of(new NodeId("n1"), incomplete("orders", 10), new NodeId("n2"), incomplete(table, left));
+
+        var readiness = new Readiness(ring(3, List.of()).from().orElseThrow(), any -> true, stores);
+
+        assertThat(readiness.cutOffReason().isEmpty()).isEqualTo(isReady);
+    }
+
+    /** Returns a store in which a table lacks the ten tokens after {@code left}. */
+    private static HostMetrics.Store incomplete(String table, int left) {
+        var range = new TokenRange(new Token.LongToken(left), new Token.LongToken(left + 10L));
+        var ranges = new TreeMap<>(Map.of(new TableId("shop", table), List.of(range)));
+        return new HostMetrics.Store(
+                Long.MAX_VALUE,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Duration.ZERO,
+                Duration.ZERO,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                new TreeMap<>(),
+                ranges,
+                0,
+                List.of(),
+                new TreeMap<>());
     }
 
     @Test

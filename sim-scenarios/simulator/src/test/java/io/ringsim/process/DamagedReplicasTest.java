@@ -127,23 +127,23 @@ class DamagedReplicasTest {
     }
 
     @Test
-void aCounterOfWhichOneReplicaIsCorruptTakesIncrementsAtQuorum() throws IOException {
-cql.define("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
-cql.define("CREATE TABLE shop.notes (id int PRIMARY KEY, n counter)");
-var increment = "UPDATE shop.notes SET n = n + 1 WHERE id = 1";
-cql.execute(increment, ALL);
-flush();
-flip("n1", 0);
+    void aCounterOfWhichOneReplicaIsCorruptTakesIncrementsAtQuorum() throws IOException {
+        cql.define("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
+        cql.define("CREATE TABLE shop.notes (id int PRIMARY KEY, n counter)");
+        var increment = "UPDATE shop.notes SET n = n + 1 WHERE id = 1";
+        cql.execute(increment, ALL);
+        flush();
+        flip("n1", 0);
 
-IntStream.range(0, 10).forEach(any -> cql.execute(increment, QUORUM));
-repair("n1");
-cql.execute(increment, QUORUM);
+        IntStream.range(0, 10).forEach(any -> cql.execute(increment, QUORUM));
+        repair("n1");
+        cql.execute(increment, QUORUM);
 
-assertThat(cql.select("SELECT n FROM shop.notes", ALL, 10)).containsExactly("12");
-}
+        assertThat(cql.select("SELECT n FROM shop.notes", ALL, 10)).containsExactly("12");
+    }
 
-@Test
-void flipsInDifferentRowsOfTwoReplicasCostNoRow() throws IOException {
+    @Test
+    void flipsInDifferentRowsOfTwoReplicasCostNoRow() throws IOException {
         create(3, "");
         insert(0, 40, ALL);
         flush();

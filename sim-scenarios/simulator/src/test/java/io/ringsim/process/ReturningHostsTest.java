@@ -123,21 +123,24 @@ class ReturningHostsTest {
         assertStartsOnceAccepted();
     }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aTableWithoutItsDirectoryIsIncompleteUntilARepair(boolean isAccepted) throws IOException {
-start("repair-interval = off");
-hosts.stop(3);
-TableDirectories.delete(hosts.disk(3, NODE), ORDERS);
-if (isAccepted) {
-new LinesFile(hosts.disk(3, OWN_DISK), "accept-directories").write(List.of());
-}
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTableWithoutItsDirectoryIsIncompleteUntilARepair(boolean isAccepted) throws IOException {
+        start("repair-interval = off");
+        hosts.stop(3);
+        TableDirectories.delete(hosts.disk(3, NODE), ORDERS);
+        if (isAccepted) {
+            new LinesFile(hosts.disk(3, OWN_DISK), "accept-directories").write(List.of());
+        }
 
-assertThat(refusal()).isEmpty();
-restart();
+        assertThat(refusal()).isEmpty();
+        restart();
 
-assertThat(hosts.state(3).orElseThrow().nodes().get(0).problem()).get().asString().contains("shop.orders has lost data");
-}
+        assertThat(hosts.state(3).orElseThrow().nodes().get(0).problem())
+                .get()
+                .asString()
+                .contains("shop.orders has lost data");
+    }
 
     @Test
     void aHostWithAnOldCopyOfATableNamesIt() throws IOException {

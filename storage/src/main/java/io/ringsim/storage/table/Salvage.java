@@ -119,8 +119,10 @@ public final class Salvage {
     /** Returns the reader of a listed SSTable, or none if it could not be opened. */
     private List<SSTableReader> findLive(SSTableId id) {
         synchronized (store.tracker()) { // a flush lists its SSTable before the view has it
-return store.view().sstables().stream().filter(live -> live.id().equals(id)).toList();
-}
+            return store.view().sstables().stream()
+                    .filter(live -> live.id().equals(id))
+                    .toList();
+        }
     }
 
     private void salvageIfCorrupt(SSTableId id) throws IOException {

@@ -614,7 +614,9 @@ public final class TableStore {
         Consumer<Long> forgetLosses = bytes -> context.io()
                 .run(
                         Io.TaskQueue.FLUSH,
-                        () -> !isStopped.getAsBoolean() && availability.runUnlessDropped(() -> fill.afterCleanup(ownedRanges), /* fallback= */ false),
+                        () -> !isStopped.getAsBoolean()
+                                && availability.runUnlessDropped(
+                                        () -> fill.afterCleanup(ownedRanges), /* fallback= */ false),
                         Io.Outcome.of(any -> outcome.succeeded(bytes), outcome::failed));
         compactions.rewrite(scope, availability.lossId() == 0 ? outcome : Io.Outcome.of(forgetLosses, outcome::failed));
     }

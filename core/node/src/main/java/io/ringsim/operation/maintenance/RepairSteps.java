@@ -216,7 +216,9 @@ public final class RepairSteps {
         // Only a replica that salvages can read the request.
         Steps.Next maybeScrub = later -> corrupt.states().values().stream().allMatch(Maintenance.RepairState::salvages)
                 ? requests.send(later, corrupt, List.of(scrub), repeat)
-                : recordFailure.apply(later, failure.withReason(failure.reason() + " (no table is salvaged before the ring has format 2)"));
+                : recordFailure.apply(
+                        later,
+                        failure.withReason(failure.reason() + " (no table is salvaged before the ring has format 2)"));
         return requests.fetchStates(
                 knowledge,
                 new RepairSession(session.keyspace(), session.ranges(), List.of(replica)),

@@ -1,6 +1,5 @@
 package io.ringsim.host.disk;
 
-import io.ringsim.storage.MissingData;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -8,11 +7,11 @@ import io.ringsim.host.cluster.RunTimes;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.MissingData;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.disk.Disk;
-import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
