@@ -246,7 +246,8 @@ public final class Readiness {
     private List<Token> tokensToJudge(Optional<TableId> table) {
         var tokens = new ArrayList<>(state.ring().tokens());
         for (var store : stores.values()) {
-            table.map(store.incomplete()::get).ifPresent(ranges -> ranges.forEach(range -> tokens.add(range.right())));
+            table.map(damaged -> store.incomplete().getOrDefault(damaged, List.of()))
+                    .ifPresent(ranges -> ranges.forEach(range -> tokens.add(range.right())));
         }
         return tokens;
     }

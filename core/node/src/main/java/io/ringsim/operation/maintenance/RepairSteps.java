@@ -65,7 +65,6 @@ public final class RepairSteps {
     private final OperationContext operation;
     private final Steps steps;
     private final Repair request;
-    private final TopologyOperations topology;
     private final RepairRequests requests;
     private final List<Failure> failures = new ArrayList<>();
 
@@ -76,10 +75,9 @@ public final class RepairSteps {
 
     private int mismatchedRangeCount;
 
-    private RepairSteps(OperationContext operation, Steps steps, TopologyOperations topology, Repair request) {
+    private RepairSteps(OperationContext operation, Steps steps, Repair request) {
         this.operation = operation;
         this.steps = steps;
-        this.topology = topology;
         this.request = request;
         this.requests = new RepairRequests(operation, steps);
     }
@@ -90,7 +88,7 @@ public final class RepairSteps {
             TopologyOperations topology,
             Repair request,
             RingKnowledge knowledge) {
-        var repair = new RepairSteps(operation, steps, topology, request);
+        var repair = new RepairSteps(operation, steps, request);
         return topology.awaitReplicas(knowledge, repair::start, (later, failure) -> {
             repair.failures.add(failure);
             return repair.finish();
