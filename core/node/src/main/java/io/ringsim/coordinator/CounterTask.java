@@ -28,7 +28,7 @@ import java.util.ArrayList;
  * those of the other replicas, and would overwrite acknowledged increments. The same holds for a replica that has lost and
  * regained the range, so each completed topology change starts a new shard too. So does each incarnation of the table:
  * the shards of an earlier one return when its snapshot is loaded, and must add to the new ones. So does a
- * refetch of the table, which replaces the shard with that of another replica.
+ * loss of data to a corrupt file, after which the shard may be that of another replica.
  */
 final class CounterTask {
 
@@ -41,6 +41,9 @@ final class CounterTask {
     /** The callback for a counter update: receives the mutation to replicate, or the reason for the rejection. */
     interface Result {
         void onCounterApplied(Mutation write);
+
+        /** Called if the shard cannot be read. Nothing was written, so another replica may lead the update. */
+        void onUnreadable(Rejection reason);
 
         void onRejected(Rejection reason);
     }
@@ -96,7 +99,7 @@ final class CounterTask {
         if (outcome instanceof LocalStore.Rows rows) {
             return writing(incrementPartition(rows.partition(), shardId(rows)));
         }
-        setup.result().onRejected(((LocalStore.Refused) outcome).reason());
+        setup.result().onUnreadable(((LocalStore.Refused) outcome).reason());
         return end();
     }
 
@@ -150,12 +153,12 @@ final class CounterTask {
         return Row.ofUnsorted(increments.clustering(), increments.liveness(), increments.deletion(), cells);
     }
 
-    /** Returns the id of this node's shard for the current generation, ring version, table incarnation and refetch. */
+    /** Returns the id of this node's shard for the current generation, ring version, table incarnation and loss. */
     private Bytes shardId(LocalStore.Rows current) {
         var table = setup.table().id();
         var incarnationSuffix = table.uniqueName().substring(table.table().length());
         var versionSuffix = setup.ringVersion() == 0 ? "" : "." + setup.ringVersion();
-        var suffix = versionSuffix + incarnationSuffix + current.refetchSuffix();
+        var suffix = versionSuffix + incarnationSuffix + current.lossSuffix();
         return Bytes.utf8(setup.self().value() + "@" + setup.generation() + suffix);
     }
 

@@ -36,7 +36,6 @@ import io.ringsim.operation.service.Repairs;
 import io.ringsim.operation.step.ChangeProgress;
 import io.ringsim.operation.step.OperationContext;
 import io.ringsim.ring.Endpoint;
-import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -740,8 +739,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 settings.location(),
                 localState.mode().role(),
                 localState.record().stage(),
-                operations.runningRequest(),
-                settings.operations().rules().has(Improvement.REFETCHES_CORRUPT_TABLES));
+                operations.runningRequest());
     }
 
     private Behavior<Command> tellOperation(Operation.Command command) {
@@ -758,8 +756,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
             return onChangeSchema(new ChangeSchema(change.from(), change.to(), change.replyTo()));
         }
         if (message instanceof Coordinator.LeadCounterUpdate lead) {
-            return coordinate(
-                    new Coordinator.UpdateCounter(lead.increments(), lead.level(), ringSnapshot(), lead.replyTo()));
+            return coordinate(new Coordinator.UpdateCounter(
+                    lead.increments(), lead.level(), ringSnapshot(), lead.failedLeaders(), lead.replyTo()));
         }
         return coordinate(new Coordinator.ReplayBatchlog((Coordinator.Replay) message, ringSnapshot()));
     }

@@ -7,11 +7,11 @@ import io.ringsim.host.cluster.RunTimes;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.MissingData;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.disk.Disk;
-import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
@@ -104,7 +104,7 @@ public final class DirectoryKeeper {
     }
 
     /**
-     * Deletes the host's run-time counters and the nodes' inventories, if the operator has accepted the directories as
+     * Resets the host's run-time counters and the nodes' inventories, if the operator has accepted the directories as
      * they are. Both would otherwise report the loss that the operator has accepted. Must be called before the nodes
      * start.
      */
@@ -112,7 +112,7 @@ public final class DirectoryKeeper {
         if (DirectoryIdentities.hasAcceptFile(disks)) {
             RunTimes.reset(disks.ofHost());
             for (var node : DirectoryIdentities.nodes(settings, disks)) {
-                Inventory.delete(disks.of(node).disk());
+                MissingData.accept(disks.of(node).disk(), settings.partitioner());
             }
         }
     }
