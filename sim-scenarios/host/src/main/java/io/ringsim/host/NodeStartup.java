@@ -138,10 +138,8 @@ final class NodeStartup {
         var joining = settings.joining();
         var replaced = joining.replaced(node);
         if (replaced.isPresent()) {
-            var others = joining.replaced().values().stream()
-                    .filter(dead -> !dead.equals(replaced.get()))
-                    .toList();
-            return new Replace(node, replaced.get(), locationOf(node), joining.forcesReplacement(), others);
+            return new Replace(
+                    node, replaced.get(), locationOf(node), joining.forcesReplacement(), /* lost= */ List.of());
         }
         var operations = settings.tuning().operations();
         boolean choosesTokenByLoad =

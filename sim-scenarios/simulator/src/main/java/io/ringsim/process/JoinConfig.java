@@ -2,6 +2,7 @@ package io.ringsim.process;
 
 import io.ringsim.host.HostSettings;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -67,7 +68,7 @@ final class JoinConfig {
                         joining.allocateFor(),
                         configured.joining().retry(),
                         replaced,
-                        configured.joining().forcesReplacement(),
+                        joinRequest.orElse(null) instanceof Replace replace && replace.force(),
                         joining.initialHosts()),
                 configured.tuning(),
                 configured.channels(),

@@ -67,7 +67,7 @@ final class RetryLimit {
                 && !mayAwaitOther;
     }
 
-    /** Returns whether a replacement has found no source, and all members agree that it cannot have one. */
+    /** Returns whether a replacement has found no source, and all members agree that it needs the dead host. */
     boolean isFutile(OperatorAction.Replace replace, Operation.Outcome outcome) {
         if (outcome.cause() != Operation.Cause.NO_SOURCE) {
             return false;
@@ -75,17 +75,22 @@ final class RetryLimit {
         var members = ring.nodeStates().stream()
                 .filter(state -> state.mode() == Mode.NORMAL)
                 .toList();
-        return !members.isEmpty() && members.stream().allMatch(state -> hostsAllReplicas(replace.dead(), state));
+        return !members.isEmpty() && members.stream().allMatch(state -> hostsQuorum(replace.dead(), state));
     }
 
-    /** Returns whether a node's host has all replicas of a range. A single replica is replaced without its data. */
-    private boolean hostsAllReplicas(NodeId node, Node.State view) {
+    /** Returns whether a node's host has a quorum of a range. A single replica is replaced without its data. */
+    private boolean hostsQuorum(NodeId node, Node.State view) {
         var host =
                 ring.node(node).nodesInProcess().stream().map(RunningNode::id).toList();
+        var datacenter = ring.node(node).location().datacenter();
         for (var keyspace : view.keyspaces()) {
             for (var token : view.ring().tokens()) {
-                var replicas = keyspace.replication().replicas(view.ring(), token);
-                if (replicas.size() > 1 && host.containsAll(replicas)) {
+                var local = keyspace.replication().replicas(view.ring(), token).stream()
+                        .filter(replica ->
+                                view.ring().location(replica).datacenter().equals(datacenter))
+                        .toList();
+                long hosted = local.stream().filter(host::contains).count();
+                if (hosted > 1 && 2 * hosted > local.size()) {
                     return true;
                 }
             }

@@ -35,7 +35,8 @@ public sealed interface RepairMessage extends WireMessage {
     long id();
 
     /** A request from the repair coordinator to a replica. */
-    sealed interface Request extends RepairMessage permits Validate, Sync, Fetch, Refetch, Recover, GetState, RecordRepair {}
+    sealed interface Request extends RepairMessage
+            permits Validate, Sync, Fetch, Refetch, Recover, GetState, RecordRepair {}
 
     /** A replica's response. {@link Trees} may be split over several messages. */
     sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, State, InProgress, Failure {}

@@ -418,7 +418,7 @@ public final class OperationGenerator {
      * Adds the crash of a member and its replacement. The replacement may fail because the member has not joined yet,
      * the new node is in another rack, or the sources are dead too. In those cases a removal of the member is added as
      * a fallback, and if a removal is not possible either, nothing is added. Only the run can tell whether a host has
-     * all replicas of a range; {@link io.ringsim.scenario.DocumentedLoss} expects the refusal to replace such a host.
+     * a quorum of a range; {@link io.ringsim.scenario.DocumentedLoss} expects the refusal to replace such a host.
      */
     private void maybeAddReplacement(Duration at, RingSpec.Node dead) {
         var location = dead.location();
@@ -450,7 +450,7 @@ public final class OperationGenerator {
                         id,
                         deadProcess.get(newProcess.indexOf(id)),
                         successor.location(),
-                        mayLackSources(dead.node())));
+                        usesWholeHosts() ? ring.countDeadNodes() > 1 : mayLackSources(dead.node())));
         if (isCertainToSucceed) {
             ring.addMember(successor);
         } else {
