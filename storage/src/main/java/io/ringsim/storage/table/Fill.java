@@ -1,5 +1,7 @@
 package io.ringsim.storage.table;
 
+import static io.ringsim.storage.table.IncompleteRanges.intersection;
+
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Row;
@@ -7,7 +9,6 @@ import io.ringsim.data.UnfilteredRows;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.Recovery;
-import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sstable.PartitionScanner;
 import io.ringsim.storage.sstable.SSTableOrigin;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -37,7 +38,7 @@ public final class Fill {
         return new Recovery.TableState(
                 store.table().id(),
                 incomplete.lossId(),
-                incomplete.within(ranges).ranges(),
+                incomplete.within(ranges),
                 store.purgeBounds().repairedIn(ranges),
                 store.purgeBounds().needsNoRepair());
     }
@@ -47,15 +48,15 @@ public final class Fill {
         store.availability().check();
         var incomplete = requireSameLoss(store.incomplete(), step.lossId());
         var ranges = incomplete.within(step.ranges());
-        var supplied = ranges.intersect(Coverage.of(step.supplied()));
+        var supplied = intersection(ranges, step.supplied());
         // The complete replica for which an earlier attempt has set data aside is no longer complete.
-        var lastCopy = ranges.minus(supplied).intersect(Coverage.of(incomplete.setAside()));
+        var lastCopy = intersection(TokenRange.difference(ranges, supplied), incomplete.setAside());
         if (!lastCopy.isEmpty()) {
-            store.tracker().restore(lastCopy.ranges());
+            store.tracker().restore(lastCopy);
         }
-        var repaired = Coverage.of(
-                step.repaired().stream().map(Recovery.Repaired::range).toList());
-        var outdated = supplied.intersect(repaired).minus(store.availability().admitted(incomplete));
+        var repaired = step.repaired().stream().map(Recovery.Repaired::range).toList();
+        var outdated = TokenRange.difference(
+                intersection(supplied, repaired), store.availability().admitted(incomplete));
         if (!outdated.isEmpty()) {
             store.availability().runGuarded(() -> setAsideOldData(outdated, step.repaired()));
         }
@@ -66,20 +67,20 @@ public final class Fill {
 
     private IncompleteRanges requireSameLoss(IncompleteRanges current, long lossId) throws IOException {
         if (current.lossId() != lossId) {
-            throw store.availability().incompleteFailure(Coverage.of(current.ranges()));
+            throw store.availability().incompleteFailure(current.ranges());
         }
         return current;
     }
 
     /** Turns all data of the ranges into an old copy, and in the same manifest adds an SSTable with its recent writes. */
-    private boolean setAsideOldData(Coverage ranges, List<Recovery.Repaired> repaired) throws IOException {
+    private boolean setAsideOldData(List<TokenRange> ranges, List<Recovery.Repaired> repaired) throws IOException {
         try (var snapshot = Snapshot.of(store)) {
             var scanners = new ArrayList<PartitionScanner>();
             long expectedPartitions = 0;
             for (var sstable : snapshot.sstables()) {
-                var part = Selection.Part.of(sstable, ranges.ranges());
+                var part = Selection.Part.of(sstable, ranges);
                 if (part.isPresent()) {
-                    scanners.add(sstable.scan(sstable.liveParts(ranges.ranges())));
+                    scanners.add(sstable.scan(sstable.liveParts(ranges)));
                     expectedPartitions += part.get().sections().stream()
                             .mapToLong(SSTableSection::partitions)
                             .sum();

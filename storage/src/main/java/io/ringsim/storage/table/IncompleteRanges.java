@@ -2,9 +2,9 @@ package io.ringsim.storage.table;
 
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.storage.Coverage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The token ranges in which a table has lost data, and that no repair has filled yet. Part of the {@link Manifest}.
@@ -22,7 +22,7 @@ record IncompleteRanges(long lossId, List<TokenRange> ranges, List<TokenRange> s
 
     /** Returns a copy after another loss. The id is at least the time, because a lost manifest takes the former id with it. */
     IncompleteRanges withLoss(List<TokenRange> lost, long nowSeconds) {
-        var all = Coverage.of(ranges).union(Coverage.of(lost)).ranges();
+        var all = union(ranges, lost);
         var merged = new ArrayList<TokenRange>();
         int step = 1 + (all.size() - 1) / MAX_RANGES;
         for (int i = 0; i < all.size(); i += step) {
@@ -33,25 +33,30 @@ record IncompleteRanges(long lossId, List<TokenRange> ranges, List<TokenRange> s
         return lost.isEmpty() ? this : new IncompleteRanges(Math.max(lossId + 1, nowSeconds), merged, setAside);
     }
 
-    IncompleteRanges withSetAside(Coverage more) {
-        return new IncompleteRanges(
-                lossId, ranges, Coverage.of(setAside).union(more).ranges());
+    IncompleteRanges withSetAside(List<TokenRange> more) {
+        return new IncompleteRanges(lossId, ranges, union(setAside, more));
     }
 
     IncompleteRanges without(List<TokenRange> complete) {
-        var removed = Coverage.of(complete);
         return new IncompleteRanges(
-                lossId,
-                Coverage.of(ranges).minus(removed).ranges(),
-                Coverage.of(setAside).minus(removed).ranges());
+                lossId, TokenRange.difference(ranges, complete), TokenRange.difference(setAside, complete));
     }
 
-    /** Returns the incomplete parts of the given ranges. */
-    Coverage within(List<TokenRange> others) {
-        return ranges.isEmpty() ? Coverage.NONE : Coverage.of(ranges).intersect(Coverage.of(others));
+    /** Returns the incomplete parts of the given ranges, normalised. */
+    List<TokenRange> within(List<TokenRange> others) {
+        return ranges.isEmpty() ? ranges : intersection(ranges, others);
     }
 
     boolean contains(Token token) {
         return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.contains(token));
+    }
+
+    static List<TokenRange> union(List<TokenRange> first, List<TokenRange> second) {
+        return TokenRange.normalise(
+                Stream.concat(first.stream(), second.stream()).toList());
+    }
+
+    static List<TokenRange> intersection(List<TokenRange> first, List<TokenRange> second) {
+        return TokenRange.difference(first, TokenRange.difference(first, second));
     }
 }

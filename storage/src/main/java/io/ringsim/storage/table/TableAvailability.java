@@ -4,7 +4,6 @@ import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -29,7 +28,7 @@ public final class TableAvailability {
     private static final Logger LOG = LoggerFactory.getLogger(TableAvailability.class);
 
     /** The incomplete ranges that repairs may read, as long as the table loses no more data. */
-    private record Admitted(long lossId, Coverage ranges) {}
+    private record Admitted(long lossId, List<TokenRange> ranges) {}
 
     private final TableStore store;
     private final SalvageContext salvage;
@@ -38,7 +37,7 @@ public final class TableAvailability {
     private final AtomicReference<@Nullable CorruptFileException> quarantineCause = new AtomicReference<>();
     private volatile boolean dropped;
     private volatile boolean truncated;
-    private volatile Admitted admitted = new Admitted(/* lossId= */ 0, Coverage.NONE);
+    private volatile Admitted admitted = new Admitted(/* lossId= */ 0, List.of());
 
     /** The SSTables that a salvage has replaced. A compaction or a stream may still be reading them. */
     private final Set<SSTableId> salvaged = new ConcurrentSkipListSet<>();
@@ -80,7 +79,7 @@ public final class TableAvailability {
     public void checkComplete(Token token) throws CorruptFileException {
         var incomplete = store.incomplete();
         if (incomplete.contains(token)) {
-            throw incompleteFailure(Coverage.of(incomplete.ranges()));
+            throw incompleteFailure(incomplete.ranges());
         }
     }
 
@@ -91,37 +90,37 @@ public final class TableAvailability {
 
     /** Throws if the table has lost data in a part of the ranges that no repair has begun to fill. */
     void checkAdmitted(IncompleteRanges incomplete, List<TokenRange> ranges) throws CorruptFileException {
-        checkEmpty(incomplete.within(ranges).minus(admitted(incomplete)));
+        checkEmpty(TokenRange.difference(incomplete.within(ranges), admitted(incomplete)));
     }
 
-    private void checkEmpty(Coverage incomplete) throws CorruptFileException {
+    private void checkEmpty(List<TokenRange> incomplete) throws CorruptFileException {
         if (!incomplete.isEmpty()) {
             throw incompleteFailure(incomplete);
         }
     }
 
-    CorruptFileException incompleteFailure(Coverage ranges) {
+    CorruptFileException incompleteFailure(List<TokenRange> ranges) {
         return new CorruptFileException(
                 mark.directory(),
-                "table " + table + " has lost data in "
-                        + Amounts.count(ranges.ranges().size(), "token range") + " to a corrupt or missing file",
+                "table " + table + " has lost data in " + Amounts.count(ranges.size(), "token range")
+                        + " to a corrupt or missing file",
                 salvage.isAllowed()
                         ? "run ringsim admin repair, or a cleanup for ranges that the node no longer owns"
                         : AWAITS_UPGRADE);
     }
 
-    Coverage admitted(IncompleteRanges incomplete) {
+    List<TokenRange> admitted(IncompleteRanges incomplete) {
         var latest = admitted;
-        return latest.lossId() == incomplete.lossId() ? latest.ranges() : Coverage.NONE;
+        return latest.lossId() == incomplete.lossId() ? latest.ranges() : List.of();
     }
 
-    void admit(IncompleteRanges incomplete, Coverage ranges) {
-        admitted = new Admitted(incomplete.lossId(), admitted(incomplete).union(ranges));
+    void admit(IncompleteRanges incomplete, List<TokenRange> ranges) {
+        admitted = new Admitted(incomplete.lossId(), IncompleteRanges.union(admitted(incomplete), ranges));
     }
 
     /** Returns the parts of the ranges in which the table has lost data, normalised. */
     public List<TokenRange> incompleteIn(List<TokenRange> ranges) {
-        return store.incomplete().within(ranges).ranges();
+        return store.incomplete().within(ranges);
     }
 
     /** Returns why the table rejects reads in some of the ranges, with the remedy, or empty if it is complete in them. */

@@ -4,7 +4,6 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
-import io.ringsim.storage.Coverage;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.NoSpaceLeftException;
 import io.ringsim.storage.memtable.Memtable;
@@ -159,8 +158,8 @@ final class Tracker {
     }
 
     /** Durably sets aside the data that the SSTables have in incomplete ranges, and adds SSTables that stay live. */
-    synchronized void setAsideExcept(Coverage ranges, List<SSTableReader> added) throws IOException {
-        var copies = oldCopiesWith(ranges.ranges());
+    synchronized void setAsideExcept(List<TokenRange> ranges, List<SSTableReader> added) throws IOException {
+        var copies = oldCopiesWith(ranges);
         change(
                 List.of(),
                 added,
