@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 public record RemoveNode(
         NodeId node,
         boolean force,
-        @API(status = API.Status.INTERNAL) List<NodeId> lost) implements RestoreRequest {
+        @API(status = API.Status.INTERNAL) List<NodeId> lost) implements Request {
     /** The operator note for all operations that restore a replica's data from other replicas. */
     static final String REPAIR_AFTERWARDS =
             "writes that reached only the lost replica are not restored: run repair afterwards";
@@ -63,6 +63,12 @@ public record RemoveNode(
     @API(status = API.Status.INTERNAL)
     public boolean ownsStreamsOf(Request reported) {
         return reported instanceof RemoveNode other && other.node.equals(node);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public boolean awaitsReplicas() {
+        return !force;
     }
 
     @Override

@@ -33,7 +33,7 @@ public record Replace(
         Location location,
         boolean force,
         @API(status = API.Status.INTERNAL) List<NodeId> lost)
-        implements JoinRequest, RestoreRequest {
+        implements JoinRequest {
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)
     public Replace {
@@ -58,6 +58,12 @@ public record Replace(
      */
     public Replace withForce() {
         return new Replace(node, replaced, location, /* force= */ true, lost);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public boolean awaitsReplicas() {
+        return !force;
     }
 
     @Override

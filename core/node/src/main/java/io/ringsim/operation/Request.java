@@ -103,6 +103,18 @@ public interface Request {
                 : Refusal.down(node());
     }
 
+    /** {@return whether the operation waits for the replicas that are down, and that share ranges with its dead node} */
+    @API(status = API.Status.INTERNAL)
+    default boolean awaitsReplicas() {
+        return false;
+    }
+
+    /** {@return further members whose data is known to be lost, so that the operation does not wait for them} */
+    @API(status = API.Status.INTERNAL)
+    default List<NodeId> lost() {
+        return List.of();
+    }
+
     /** {@return whether the streams that a peer reports for the given request belong to this one} */
     @API(status = API.Status.INTERNAL)
     default boolean ownsStreamsOf(Request reported) {

@@ -3,7 +3,7 @@ package io.ringsim.operation.logged;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Replace;
-import io.ringsim.operation.RestoreRequest;
+import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  *
  * @param alive tests whether a node is up
  */
-record AwaitedReplicas(RestoreRequest request, RingKnowledge knowledge, Predicate<NodeId> alive) {
+record AwaitedReplicas(Request request, RingKnowledge knowledge, Predicate<NodeId> alive) {
     /** Returns why the operation has to wait for replicas that may have the only copies of a write. */
     Optional<Refusal> sources() {
         var ring = knowledge.view().ring();

@@ -6,7 +6,6 @@ import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Request;
-import io.ringsim.operation.RestoreRequest;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
@@ -52,8 +51,8 @@ record ChangePlanner(OperationSettings settings, Request request) {
 
     /** Returns the replicas for which the change waits, unless it is forced or restores no dead node. */
     Optional<AwaitedReplicas> awaitedReplicas(RingKnowledge knowledge, NodeId self) {
-        return request instanceof RestoreRequest restore && !restore.force() && settings.quorumSources()
-                ? Optional.of(new AwaitedReplicas(restore, knowledge, knowledge.alive(self)))
+        return request.awaitsReplicas() && settings.quorumSources()
+                ? Optional.of(new AwaitedReplicas(request, knowledge, knowledge.alive(self)))
                 : Optional.empty();
     }
 
