@@ -484,7 +484,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                 .onMessage(ClientRequest.class, handleWith(request -> start(request, replicas)))
                 .onMessage(
                         Substep.class, handleWith(step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL)))
-                .onMessage(ReadPart.class, handleWith(reads::readPart))
+                .onMessage(ReadPart.class, handleWith(part -> reads.readPart(withoutPeersMarkedDown(part))))
                 .onMessage(CounterApplied.class, handleWith(writes::onCounterApplied))
                 .onMessage(CounterUnreadable.class, handleWith(writes::onCounterUnreadable))
                 .onMessage(Truncate.class, handleWith(writes::truncate))
@@ -634,12 +634,29 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         return lastRingChange.map(this::onRingChanged).orElse(this);
     }
 
+    private boolean leavesDownReplicas() {
+        return setup.settings().routing().speculation() == ReadRouting.Speculation.BOUNDED;
+    }
+
+    /** A page plans all its subranges on the ring of its start, in which a replica that has gone down since is still up. */
+    private ReadPart withoutPeersMarkedDown(ReadPart part) {
+        var ring = part.ring();
+        var upNow = lastRingChange.map(change -> change.ring().up()).orElse(ring.up());
+        if (!leavesDownReplicas() || upNow.size() >= ring.up().size()) {
+            return part;
+        }
+        var up = new TreeSet<>(ring.up());
+        up.retainAll(upNow);
+        var current = new RingSnapshot(ring.view(), up, ring.keyspaces(), ring.topology());
+        return new ReadPart(part.query(), part.replicaLimit(), part.level(), current, part.replyTo());
+    }
+
     /** Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor. */
     private Behavior<Command> onRingChanged(RingChanged change) {
         boolean hasLostPeers = lastRingChange
                 .filter(last -> change.ring().up().size() < last.ring().up().size())
                 .isPresent();
-        if (hasLostPeers && setup.settings().routing().speculation() == ReadRouting.Speculation.BOUNDED) {
+        if (hasLostPeers && leavesDownReplicas()) {
             requests.onPeersDown(change.ring());
         }
         lastRingChange = Optional.of(change);

@@ -93,8 +93,8 @@ public enum OperationKind {
 
     /** Like {@link #has(Effect)}, except that an alter streams if it goes through the metadata log. */
     public boolean has(Effect effect, TopologyProtocol protocol) {
-        return this == ALTER && protocol == TopologyProtocol.LOG
-                ? effect == REASSIGNS_RANGES || effect == STREAMS_GAINED_RANGES
+        return (this == ALTER && protocol == TopologyProtocol.LOG)
+                ? (effect == REASSIGNS_RANGES || effect == STREAMS_GAINED_RANGES)
                 : has(effect);
     }
 

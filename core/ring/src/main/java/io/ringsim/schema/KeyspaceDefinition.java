@@ -3,6 +3,7 @@ package io.ringsim.schema;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.ReplicationStrategy;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
@@ -48,7 +49,7 @@ public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, Sorte
             return keyspace;
         }
         var options = new TreeMap<>(replication);
-        var className = options.remove("class");
+        var className = Objects.requireNonNull(options.remove("class"));
         return new Keyspace(keyspace.name(), ReplicationStrategy.of(className, options));
     }
 

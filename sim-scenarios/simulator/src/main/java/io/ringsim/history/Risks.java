@@ -160,7 +160,7 @@ public final class Risks {
         }
         var replicas = missingData.stream().map(MissingData::replica).distinct().toList();
         var message = LoadCheck.names(replicas) + " will lack data, because "
-                + missingData.get(0).reason();
+                + missingData.stream().map(MissingData::reason).distinct().collect(Collectors.joining(", or because "));
         return Optional.of(new Warning(
                 MISSING_DATA, /* subject= */ "", replicas, /* severity= */ replicas.size(), message, REPAIR));
     }

@@ -57,7 +57,7 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
             case RING_MISMATCH -> ends + " disagree about the ring";
             case UNREACHABLE -> "no connection between " + ends;
             case NODE_DOWN -> names(nodes) + isOrAre(nodes) + " down";
-            case NO_SOURCE -> "a range has no source that is up, among " + names(nodes);
+            case NO_SOURCE -> "a range has no source that is up, or too few, among " + names(nodes);
             case METADATA_REJECTED -> "no majority of voters, with no connection between " + ends;
             case MISSING_DATA -> names(nodes) + isOrAre(nodes) + " missing data";
             default -> shorten(failure.reason());
@@ -96,8 +96,11 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
                         repairRestores
                                 ? "add " + repair + " before the step" + orRetry
                                 : "replace " + culprit + " first, with { fault: crash } and { do: replace }";
-                    case NO_HEALTHY_REPLICA -> "repair with all replicas, or keep more of them up and free of bit-rot";
-                    case MISSING_DATA -> "add " + repair + " after the step";
+                    case NO_HEALTHY_REPLICA ->
+                        "repair with all replicas, or keep more of them up and free of bit-rot; if one is lost for good, replace it with force: true";
+                    case MISSING_DATA ->
+                        "add " + repair
+                                + " after the step, once all replicas are up; if the gap is intended, expect outcome: incomplete";
                     case DISK_FULL ->
                         hasDiskFullFault
                                 ? "end the fault disk-full (for, heal)" + retry
@@ -105,7 +108,9 @@ public record FailedOperation(String operation, NodeId node, String outcome, Fai
                     case DISK_FAILED, CORRUPT_TRANSFER, STALLED, UNREACHABLE, METADATA_REJECTED ->
                         "end the fault (for, restart_after, heal)" + retry;
                     case NODE_DOWN -> "bring " + culprit + " back (restart_after, for) or replace it" + retry;
-                    case NO_SOURCE -> "bring a replica of the range back with its disk (restart_after, for)";
+                    case NO_SOURCE ->
+                        "bring a replica of the range back with its disk (restart_after, for)" + retry
+                                + "; a replace or remove with force: true does not need it";
                     case CONCURRENT_CHANGE, RANGES_MOVING, RING_MISMATCH ->
                         "add after: previous or retry: 30s to the step";
                     default -> null;

@@ -97,6 +97,25 @@ class CompleteReplicasTest {
                 .allMatch(session -> session.started().toSeconds() >= 60);
     }
 
+    /** The repair of n1 needs the dead node's replacement, and the replacement needs the keys that n1 has lost. */
+    @Test
+    void aForcedReplacementSkipsASourceWhoseFilesAreCorrupt() {
+        var run = run("""
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 2 } } }
+                keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 50, row: 100B } } } }
+                model: { ring_delay: 2s, replace_delay: 2s }
+                timeline:
+                  - { at: 1s, fault: lose-disk, node: n3 }
+                  - { at: 2s, fault: bit-rot, node: n1 }
+                  - { at: 25s, do: replace, dead: n3, force: true }
+                  - { after: previous, do: repair, node: n1, retry: 5s }
+                expect: [{ operation: replace n3, outcome: incomplete }, { operation: repair n1, outcome: completed }]
+                """);
+
+        assertThat(run.reason()).isEmpty();
+    }
+
     /** Without the barrier, n1 and n2 would still form a quorum, while the other side writes to a new replica. */
     @ParameterizedTest
     @CsvSource({"bootstrap, n7, auto_bootstrap: false", "assassinate, n1, by: n5"})
@@ -119,8 +138,8 @@ class CompleteReplicasTest {
                 ringsim: 1
                 ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
                 keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 5, row: 10B } } } }
-                model: { range_request_timeout: 1m }
-                workload: { rate: 2/s, mix: { scans: 100% }, keys: { count: 5 }, consistency: QUORUM, coordinators: [n1], for: 5s }
+                model: { read_request_timeout: 1m, range_request_timeout: 1m }
+                workload: { rate: 20/s, mix: { scans: 100% }, keys: { count: 5 }, consistency: QUORUM, coordinators: [n1], for: 5s }
                 timeline: [{ at: 1s, fault: crash, node: n2 }]
                 expect: [{ metric: clients.failed, max: 0 }, { metric: clients.max, min: 2s, max: 30s }]
                 """);

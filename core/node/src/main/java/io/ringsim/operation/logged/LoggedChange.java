@@ -18,6 +18,7 @@ import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Failed;
 import io.ringsim.operation.Operation.Failure;
 import io.ringsim.operation.Operation.PersistState;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.step.ChangeProgress;
@@ -49,6 +50,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -142,6 +145,10 @@ public final class LoggedChange {
     private final NodeId node;
     private final ChangePlanner planner;
     private final List<SessionResult> sessions = new ArrayList<>();
+
+    /** The sources whose corrupt files have failed a session of a forced replacement, which continues without them. */
+    private final SortedSet<NodeId> corruptSources = new TreeSet<>();
+
     private int streamPlanCount;
 
     LoggedChange(OperationContext operation, Steps steps, Request request) {
@@ -298,9 +305,10 @@ public final class LoggedChange {
                             Cause.CONCURRENT_CHANGE,
                             "the ring has changed, so the change of " + node + " is aborted: " + impossible.reason()));
         }
+        var isSource = knowledge.alive(operation.node()).and(peer -> !corruptSources.contains(peer));
         var plan = missingSources(knowledge)
                 .map(MovementPlan.class::cast)
-                .orElseGet(() -> planner.plan(knowledge, knowledge.alive(operation.node())));
+                .orElseGet(() -> planner.plan(knowledge, isSource));
         if (plan instanceof Refusal refusal) {
             return failOrUndo(knowledge, Failures.ofRefusal(refusal, operation.node()));
         }
@@ -369,6 +377,15 @@ public final class LoggedChange {
             return handingOff(knowledge, newRound(change, streams, completed));
         }
         sessions.addAll(outcome.sessions());
+        var corrupt = outcome.sessions().stream()
+                .filter(session -> session.cause() == FailureCause.CORRUPT_FILE
+                        || session.cause() == FailureCause.CORRUPT_TRANSFER)
+                .map(SessionResult::peer)
+                .toList();
+        if (request instanceof Replace replace && replace.force() && !isCancelled && corruptSources.addAll(corrupt)) {
+            steps.report("Continuing without " + corruptSources + ", whose files are corrupt");
+            return planning(knowledge, streams, reusableTransfers(completed, change.plannedFrom(), knowledge));
+        }
         steps.report("Some data streaming failed. " + streams.remedy());
         return failOrUndo(knowledge, steps.failureOf(outcome));
     }

@@ -184,8 +184,10 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     /** Stops repeating the requests of a repair session that has failed, or of a repair that has ended. */
     private Behavior<Command> abandon(List<Long> ids) {
-        ids.forEach(timers::cancel);
-        ids.forEach(pendingRequests::remove);
+        for (var id : ids) {
+            timers.cancel(id);
+            pendingRequests.remove(id);
+        }
         return this;
     }
 
