@@ -72,13 +72,17 @@ public final class DriverTarget implements Target {
         // The driver wraps a rejected login or TLS handshake in a generic connection error.
         for (var error : nodeErrors(allFailed)) {
             for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-                if (cause instanceof AuthenticationException || cause instanceof SSLException) {
+                if (cause instanceof AuthenticationException) {
+                    return cause.getMessage() + "; pass --user, and set RINGSIM_PASSWORD";
+                }
+                if (cause instanceof SSLException) {
                     return String.valueOf(cause.getMessage());
                 }
             }
         }
         var note = address.getAddress() instanceof Inet6Address ? " (only IPv4 is supported)" : "";
-        return "cannot connect to " + address.getHostString() + ":" + address.getPort() + note;
+        return "cannot connect to " + address.getHostString() + ":" + address.getPort() + note
+                + "; ringsim up starts a ring at 127.0.0.1:9042";
     }
 
     private static List<Throwable> nodeErrors(AllNodesFailedException failure) {

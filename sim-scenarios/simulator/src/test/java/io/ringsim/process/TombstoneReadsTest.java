@@ -53,7 +53,7 @@ class TombstoneReadsTest {
             new Query("SELECT v FROM ks.q", "150", "300"),
             new Query("SELECT s, v FROM ks.q WHERE p = 1 AND c > '1151' ORDER BY c DESC LIMIT 1", "7"),
             new Query("SELECT v FROM ks.q WHERE c > '1151' ALLOW FILTERING", "300"),
-            new Query("SELECT DISTINCT s FROM ks.q", "7"));
+            new Query("SELECT DISTINCT s, p FROM ks.q", "7"));
 
     static LongStream seeds() {
         return LongStream.range(0, TestTier.choose(DELETIONS.size(), DELETIONS.size() * QUERIES.size()));

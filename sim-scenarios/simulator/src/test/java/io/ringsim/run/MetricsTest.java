@@ -266,7 +266,7 @@ class MetricsTest {
 
     @Test
     void newReplicasCountOnlyOnceTheyHaveTheirData() {
-        var result = passed("""
+        var result = passed("profile=2.1", """
                 timeline=[
                   { at: 10s, do: bootstrap, node: n5, dc: dc2, auto_bootstrap: false },
                   { after: previous, do: alter, node: n1, keyspace: app, dc: dc2, replication_factor: 1 },

@@ -99,7 +99,7 @@ class RetriesTest {
               - { at: 10s, do: decommission, node: n1, retry: 1m }
             """, "keyspaces.shop.replication.replication_factor=1");
 
-        assertThat(result.reason()).contains("a replica lacks data of its ranges");
+        assertThat(result.reason()).contains("every replica holds its ranges: n2 lacks");
         assertThat(result.warnings()).anyMatch(warning -> warning.toString().contains("writes may be lost"));
     }
 

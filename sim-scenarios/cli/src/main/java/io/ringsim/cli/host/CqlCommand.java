@@ -104,7 +104,7 @@ public final class CqlCommand implements Callable<Integer> {
             }
             return console.failureCount() == 0 ? ExitCode.OK : ExitCode.FAILED;
         } catch (Target.CommandException unreachable) {
-            shell.printErr("ringsim cql: " + unreachable.getMessage() + "; ringsim up starts a ring at 127.0.0.1:9042");
+            shell.printErr("ringsim cql: " + unreachable.getMessage());
             return ExitCode.ENVIRONMENT;
         }
     }

@@ -395,7 +395,13 @@ public final class OperationGenerator {
     /** Adds a removal or an assassination of a dead node. Some removals are forced after the ring delay. */
     private void addEviction(OperationKind kind, Duration at, NodeId dead) {
         if (mayLackSources(dead)) {
-            addForProcess(at, dead, OperatorAction.ForceRemoval::new);
+            var forcedAt = at;
+            if (kind != REMOVE && usesWholeHosts()) {
+                // Only the run can tell whether the host has too many replicas of a range for an assassination.
+                addForProcess(at, dead, id -> steps.request(kind, id));
+                forcedAt = at.plus(scenario.model().ringDelay());
+            }
+            addForProcess(forcedAt, dead, OperatorAction.ForceRemoval::new);
             return;
         }
         addForProcess(at, dead, id -> steps.request(kind, id));
