@@ -223,7 +223,8 @@ final class ReadCoordinator {
     }
 
     private Behavior<Replicas.Event> onAnswered(Answered answered, ReadRound before, Progress progress) {
-        if (!requests.acceptResponse(answered)) {
+        // A replica that was marked down may still respond. The plan has another one in its place.
+        if (!requests.acceptResponse(answered) || !progress.plan().alive().contains(answered.replica())) {
             return Behaviors.same();
         }
         assertions.onReadResponse();

@@ -14,6 +14,7 @@ import io.ringsim.cli.StoredFixtures;
 import io.ringsim.data.TableId;
 import io.ringsim.host.HostQueries;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,7 +183,7 @@ class StoredRingTest {
                         .hasSize(nodes);
             }
         });
-        Wait.untilAsserted("h1 accepts clients", () -> new Socket("127.0.0.1", cqlPort).close());
+        Wait.untilAsserted("h1 accepts clients", () -> new Socket(InetAddress.getLoopbackAddress(), cqlPort).close());
     }
 
     private void admin(int host, String operation) {

@@ -422,22 +422,21 @@ class HostsSuiteTest {
 
     /** Found by seed 20 of the suite: the first node retried without end, and the second one hung. */
     @ParameterizedTest
-    @CsvSource({"n7, n8", "n3, n4"})
-    void theReplacementOfAHostWithAllReplicasEndsAtItsFirstRefusal(String first, String second) {
+    @CsvSource({"n7, n8, REFUSED", "n3, n4, FAILED"})
+    void theReplacementOfAHostWithAllReplicasEndsAtItsFirstRefusal(
+            String first, String second, Expectation.Outcome outcome) {
         var run = run(replacement("r1", first, second, "[]"), 1);
 
         assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
-        assertThat(run.operations())
-                .extracting(RunResult.OperationRun::outcome)
-                .containsExactly(Expectation.Outcome.FAILED, Expectation.Outcome.FAILED);
+        assertThat(run.operations()).extracting(RunResult.OperationRun::outcome).containsExactly(outcome, outcome);
         var failure = check(run, Check.OPERATIONS_COMPLETE).findings().get(0).operation();
-        assertThat(failure.orElseThrow().toString()).contains("replace", "has no source", "n3", "n4");
+        assertThat(failure.orElseThrow().toString()).contains("replace", "has no source", first, "n4");
         assertThat(failure.orElseThrow().remedy(true, false)).isPresent();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            r1         | [{ documented_data_loss: true }, { operation: replace n7, outcome: failed }, { node: n3, state: NORMAL }]
+            r1         | [{ documented_data_loss: true }, { operation: replace n7, outcome: refused }, { node: n3, state: NORMAL }]
             r1, r2, r3 | [{ documented_data_loss: true }, { node: n7, state: NORMAL }, { node: n8, state: NORMAL }]
             """)
     void aSweepStartsADeadHostAgainOnlyIfItHasAllReplicas(String racks, String expectations) {

@@ -186,7 +186,7 @@ class HostAdminClientTest {
             clear-snapshot?tag=a&keyspace=shop | clear-snapshot has no parameter 'keyspace'; use only node, tag
             snapshot?tag=a&keyspce=shop        | snapshot has no parameter 'keyspce'; use only keyspace, node, table, tag, ttl
             leave?node=h1-1                    | leave has no parameter 'node'; use only force
-            remove?force=true&node=h2-1        | omit the node
+            remove?force=true&nod=h2-1         | remove has no parameter 'nod'
             init?force=true                    | init has no parameter 'force'; omit it
             """)
     void aParameterThatTheOperationWouldIgnoreIsABadRequest(String operation, String error) throws IOException {

@@ -52,7 +52,7 @@ class SettingSourcesTest {
 
     /** Returns a valid value that is not the default. */
     private static String sample(Setting<?> setting) {
-        return Stream.of("7s", "7MiB/s", "7MiB", "7", "0.25", "true", "false", "batch", "95p")
+        return Stream.of("7s", "7MiB/s", "7MiB", "7", "0.25", "true", "false", "group(15ms)", "95p")
                 .filter(text -> isValid(setting, text) && !text.equals(setting.text(DEFAULTS)))
                 .findFirst()
                 .orElseThrow();

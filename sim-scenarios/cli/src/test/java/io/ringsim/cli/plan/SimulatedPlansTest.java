@@ -52,6 +52,11 @@ class SimulatedPlansTest {
         return RING.formatted("ringsim") + more + "\n";
     }
 
+    /** Returns a ring in which a change of replication streams nothing. */
+    private static String cassandraRing(String more) {
+        return RING.formatted("5.0") + more + "\n";
+    }
+
     private static Duration duration(JsonNode plan, String estimate) {
         return Duration.parse(plan.get("duration").get(estimate).asText());
     }
@@ -223,7 +228,7 @@ class SimulatedPlansTest {
 
     @Test
     void aRebuildFromNodesThatJoinedEmptyFails() {
-        var plan = json(ring("""
+        var plan = json(cassandraRing("""
             timeline:
               - { at: 1s, do: bootstrap, node: n5, dc: dc2, auto_bootstrap: false }
               - { after: previous, do: bootstrap, node: n6, dc: dc2, auto_bootstrap: false }
@@ -290,7 +295,7 @@ class SimulatedPlansTest {
 
     @Test
     void aCleanupIsNotBlamedForALaterGap() {
-        var plan = json(ring("""
+        var plan = json(cassandraRing("""
             timeline:
               - { at: 1s, do: alter, node: n1, replication_factor: 1 }
               - { after: previous, do: cleanup, node: all }
@@ -336,14 +341,14 @@ class SimulatedPlansTest {
     @ParameterizedTest
     @CsvSource({"1MiB, will fail, free some space", "1700MiB, 'will work, with risks', repair a few ranges at a time"})
     void aHigherReplicationFactorNeedsRoomForItsRepair(String free, String verdict, String advice) {
-        var plan = plan(ring(""), "alter --ring - --node n1 --replication-factor 4 --free " + free);
+        var plan = plan(cassandraRing(""), "alter --ring - --node n1 --replication-factor 4 --free " + free);
 
         assertThat(plan.out()).contains("Verdict: " + verdict, advice);
     }
 
     @Test
     void aReplicationFactorForAnEmptyDatacenterNeedsRoomForTheCopiesOfAllReplicas() {
-        String ring = ring("").replace("num_tokens: 4 }", "num_tokens: 4 }, dc2: { nodes: 1, num_tokens: 4 }");
+        String ring = cassandraRing("").replace("num_tokens: 4 }", "num_tokens: 4 }, dc2: { nodes: 1, num_tokens: 4 }");
 
         var plan = plan(ring, "alter --ring - --node n1 --dc dc2 --replication-factor 1 --free 3GiB");
 
