@@ -19,7 +19,15 @@ x-host: &host
   mem_limit: 1g
   cap_drop: [ALL]
   healthcheck:
-    test: [CMD, curl, -fsS, --cacert, /etc/ringsim/secrets/ca.pem, "https://127.0.0.1:7180/ready"]
+    # The image has no HTTP client, but its package ca-certificates depends on openssl.
+    test:
+      - CMD
+      - sh
+      - -c
+      - >-
+        printf 'GET /ready HTTP/1.0\r\n\r\n' |
+        openssl s_client -quiet -verify_return_error -CAfile /etc/ringsim/secrets/ca.pem -connect 127.0.0.1:7180 |
+        grep -x ready
     interval: 5s
     timeout: 5s
     start_period: 5m

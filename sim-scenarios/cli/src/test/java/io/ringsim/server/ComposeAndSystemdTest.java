@@ -57,6 +57,18 @@ class ComposeAndSystemdTest {
         assertThat(compose.text("services", "secrets", "entrypoint")).contains("-o 10001 -g 10001");
     }
 
+    /** The image has the base system of Ubuntu, and openssl as a dependency of ca-certificates. It has no curl or wget. */
+    @Test
+    void theHealthCheckUsesOnlyProgramsOfTheImage() throws IOException {
+        var check = compose.texts("services", "host1", "healthcheck", "test");
+
+        assertThat(instruction("FROM")).containsExactly("eclipse-temurin:25-jre-noble");
+        assertThat(check).hasSize(4).startsWith("CMD", "sh", "-c");
+        assertThat(check.getLast().split("[|;&(`]+", -1))
+                .extracting(command -> command.strip().split(" ", -1)[0])
+                .isSubsetOf("printf", "openssl", "grep");
+    }
+
     @Test
     void systemdRestartsAHostUnlessItWasStoppedOrItsConfigurationIsInvalid() {
         assertThat(unit.text("Restart")).isEqualTo("on-failure");
@@ -74,6 +86,9 @@ class ComposeAndSystemdTest {
         create(network, "secrets", "127.0.0.1").run(compose.texts("services", "secrets", "entrypoint"));
         var first = startService(network, "host1");
         var second = startService(network, "host2");
+        var healthCheck = compose.texts("services", "host1", "healthcheck", "test");
+        Wait.until("a host waits for the third", () -> first.status("https", 7180, "/ready") == 503);
+        assertThat(first.shell(healthCheck.getLast() + " || echo unhealthy")).contains("unhealthy");
         network.createSecrets(SYSTEMD); // a second certificate, from the same authority
         var third = startUnit(network);
         var hosts = List.of(first, second, third);
@@ -88,7 +103,6 @@ class ComposeAndSystemdTest {
         for (var port : instruction("EXPOSE")) {
             second.assertServesTls(port);
         }
-        var healthCheck = compose.texts("services", "host1", "healthcheck", "test");
         assertThat(first.run(healthCheck.subList(1, healthCheck.size()))).contains("ready");
         var exec = String.join("\n", commands(COMPOSE, "export ")) + "\n"
                 + String.join("\n", commands(COMPOSE, "docker compose exec "));
