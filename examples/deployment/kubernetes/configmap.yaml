@@ -41,7 +41,7 @@ data:
       admin {
         address = "0.0.0.0"
         port = 7180
-        token-file = "/run/ringsim/token"
+        token-file = "/run/secrets/ringsim/token"
         tls = ${ringsim.host.cql-tls}
       }
     }

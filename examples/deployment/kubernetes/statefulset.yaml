@@ -34,19 +34,6 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app: ringsim }
-      initContainers:
-        # Copies the admin token, which must be readable only by its owner. A mounted secret is also group-readable.
-        - name: secrets
-          image: ringsim:latest
-          imagePullPolicy: IfNotPresent
-          command: ["sh", "-c", "install -m 600 /run/secrets/ringsim/token /run/ringsim"]
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
-          volumeMounts:
-            - { name: secret, mountPath: /run/secrets/ringsim, readOnly: true }
-            - { name: private, mountPath: /run/ringsim }
       containers:
         - name: ringsim
           image: ringsim:latest
@@ -84,7 +71,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                command: ["ringsim", "admin", "drain", "--live", "https://127.0.0.1:7180", "--token-file", "/run/ringsim/token"]
+                command: ["ringsim", "admin", "drain", "--live", "https://127.0.0.1:7180", "--token-file", "/run/secrets/ringsim/token"]
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -95,16 +82,14 @@ spec:
           volumeMounts:
             - { name: config, mountPath: /etc/ringsim, readOnly: true }
             - { name: secret, mountPath: /run/secrets/ringsim, readOnly: true }
-            - { name: private, mountPath: /run/ringsim, readOnly: true }
             - { name: data, mountPath: /var/lib/ringsim }
             - { name: tmp, mountPath: /tmp }
       volumes:
         - name: config
           configMap: { name: ringsim }
+        # A host refuses the default mode, 0644. It reads the files as a member of fsGroup.
         - name: secret
           secret: { secretName: ringsim, defaultMode: 288 } # 0440
-        - name: private
-          emptyDir: { medium: Memory }
         # The JVM unpacks the native compression libraries here.
         - name: tmp
           emptyDir: {}

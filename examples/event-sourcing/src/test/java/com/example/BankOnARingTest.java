@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 class BankOnARingTest {
     @SimulationTest(seeds = 2)
     void anAccountRecoversFromTheRingAfterAPowerLoss(Simulation simulation) {
-        var nodes = Stream.generate(() -> simulation.start("bank", Bank.create(Bank.Version.FIXED), ConfigFactory.load("ring")))
+        // A simulated network needs no TLS, and so no key stores.
+        var config = ConfigFactory.parseString("akka.remote.artery.transport = tcp").withFallback(ConfigFactory.load("ring"));
+        var nodes = Stream.generate(() -> simulation.start("bank", Bank.create(Bank.Version.FIXED), config))
                 .limit(3)
                 .toList();
         var first = new Account.Transfer(1, "alice", "bob", 70);

@@ -20,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -34,9 +35,15 @@ class LedgerTest {
     @TempDir
     private Path folder;
 
-    private Config config() throws IOException {
-        var users = Files.writeString(folder.resolve("users"), "bank=tea");
-        var login = ConfigFactory.parseMap(Map.of("RING_USERS", users.toString(), "RING_PASSWORD", "tea"));
+    private Config config() throws Exception {
+        var users = Files.writeString(Files.createTempFile(folder, "users", ""), "bank=tea"); // readable only by its owner
+        var keys = createKeyStore().toString();
+        var login = ConfigFactory.parseMap(Map.of(
+                "RING_USERS", users.toString(),
+                "RING_PASSWORD", "tea",
+                "RING_KEY_STORE", keys,
+                "RING_TRUST_STORE", keys,
+                "RING_KEY_PASSWORD", "only-for-this-test"));
         var overrides = ConfigFactory.parseString("""
                 ringsim.host { in-memory = on, initial-hosts = 1, bind-address = "127.0.0.1", cql-port = %d }
                 ringsim.persistence.replication-factor = 1
@@ -48,6 +55,15 @@ class LedgerTest {
                 akka.persistence.cassandra { query.refresh-interval = 200ms, events-by-tag.eventual-consistency-delay = 1s }
                 """.formatted(freePort()));
         return ConfigFactory.load(overrides.withFallback(login).withFallback(ConfigFactory.parseResources("projection.conf")));
+    }
+
+    /** Creates a key with a self-signed certificate, in a file that only its owner can read. */
+    private Path createKeyStore() throws Exception {
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        var options = "-genkeypair -keyalg EC -dname CN=bank -keystore new.p12 -storepass only-for-this-test";
+        command.addAll(List.of(options.split(" ")));
+        assertThat(new ProcessBuilder(command).directory(folder.toFile()).start().waitFor()).as("the exit code of keytool").isZero();
+        return Files.write(Files.createTempFile(folder, "member", ".p12"), Files.readAllBytes(folder.resolve("new.p12")));
     }
 
     @Test

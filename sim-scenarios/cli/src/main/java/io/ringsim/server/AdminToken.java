@@ -2,15 +2,14 @@ package io.ringsim.server;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.input.SecretFile;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.runtime.commandline.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.UUID;
@@ -48,7 +47,8 @@ final class AdminToken {
     /**
      * Reads the token from its file, or returns empty if no file is configured.
      *
-     * @throws IOException if the file cannot be read, if other users can read it, or if the token is too short
+     * @throws IOException if the file cannot be read, or if the token is too short
+     * @throws io.ringsim.input.BadInputException if the file is world-readable
      */
     static Optional<AdminToken> read(Optional<Path> file) throws IOException {
         if (file.isEmpty()) {
@@ -60,20 +60,8 @@ final class AdminToken {
             throw new IOException(
                     path + ": the token has fewer than " + MIN_LENGTH + " characters; use a longer token");
         }
-        if (isReadableByOthers(path)) {
-            throw new IOException(path + ": the token file is readable by other users; run chmod 600 "
-                    + ShellWord.quote(path.toString()));
-        }
+        SecretFile.check(path);
         return Optional.of(new AdminToken(token.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static boolean isReadableByOthers(Path file) throws IOException {
-        if (!Files.getFileStore(file).supportsFileAttributeView("posix")) {
-            return false;
-        }
-        var permissions = Files.getPosixFilePermissions(file);
-        return permissions.contains(PosixFilePermission.OTHERS_READ)
-                || permissions.contains(PosixFilePermission.GROUP_READ);
     }
 
     /**

@@ -27,7 +27,8 @@ public final class LoopbackAdmin implements Closeable {
     /**
      * Reads the token from a file, or else generates one.
      *
-     * @throws IOException if the file cannot be read, if other users can read it, or if the token is too short
+     * @throws IOException if the file cannot be read, or if the token is too short
+     * @throws io.ringsim.input.BadInputException if the file is world-readable
      */
     public LoopbackAdmin(Optional<Path> tokenFile) throws IOException {
         this.configuredTokenFile = tokenFile;

@@ -182,16 +182,18 @@ public final class StorageConfHost {
     private HostConfig configure(CqlAccessSettings access, Supplier<Config> defaults) {
         var base = HostConfig.of(file, toHocon(), defaults);
         var tuning = base.settings().tuning();
+        var keys = new HostKeys(file, base.akka().getConfig(HostKeys.ROOT), problems);
+        var ports = new ClientPorts(
+                addresses.clientAddress(), conf.integer(THRIFT_PORT), access.withTls(keys.clientTls(HostKeys.CQL_TLS)));
         var settings = base.settings()
-                .with(new ClientPorts(addresses.clientAddress(), conf.integer(THRIFT_PORT), access))
+                .with(ports)
                 .with(configureRing(base.settings().ring()))
                 .with(configureEngine(tuning.engine()))
                 .with(configureRequests(tuning.requests()))
                 .with(tuning.operations()
                         .withConsistentRangeMovement(false)
                         .asCassandra06(OperationSettings.LegacyDelays.DEFAULTS));
-        new HostKeys(file, base.akka().getConfig(HostKeys.ROOT), problems)
-                .checkCqlLogin(settings, "set Authenticator to SimpleAuthenticator", HostConfig.PROPERTY_PREFIX);
+        keys.checkCqlLogin(ports, "set Authenticator to SimpleAuthenticator", HostConfig.PROPERTY_PREFIX);
         problems.throwIfAny();
         OpenPorts.warning(file, settings).ifPresent(problems::add);
         return new HostConfig(base.name(), settings, base.admin(), base.akka(), problems.warnings());

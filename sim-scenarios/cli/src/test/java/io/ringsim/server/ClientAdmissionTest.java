@@ -13,6 +13,7 @@ import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.input.Problems;
+import io.ringsim.runtime.PrivateFiles;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -92,7 +93,7 @@ class ClientAdmissionTest {
      * property files.
      */
     private CqlAccessSettings admission(HostSettings host) throws IOException {
-        Files.writeString(
+        PrivateFiles.write(
                 folder.resolve("passwd.properties"),
                 "alice=7239ea2b5dc943f61f3c0a0276c20974\nbob=6845b7dc0f2f049ef0bd30a83292a969\n");
         Files.writeString(folder.resolve("access.properties"), "shop=alice\nshop.<ro>=bob\n");

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.runtime.PrivateFiles;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +99,7 @@ class HostTlsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void allPortsRenewTheirKeysAndTrustAndOutliveBrokenFiles(boolean isPem) throws Exception {
+    void allPortsRenewTheirKeysAndTrustAndOutliveBrokenOrWorldReadableFiles(boolean isPem) throws Exception {
         var old = new Keys(folder.resolve("old"));
         var next = new Keys(folder.resolve("next"));
         var live = Files.createDirectory(folder.resolve("live"));
@@ -142,6 +144,12 @@ class HostTlsTest {
 
             for (var file : files) {
                 next.copy(file, live);
+            }
+            var key = live.resolve(isPem ? "host.key" : "host.p12");
+            if (key.toFile().setReadable(true, /* ownerOnly= */ false) && !OS.WINDOWS.isCurrentOs()) {
+                assertServe(ports, old.client(old), old);
+                awaitLog("run chmod o-rwx " + key);
+                PrivateFiles.restrict(key);
             }
             assertServe(ports, next.client(next), next);
             assertThat(certificateBeforeRejection(oldClient)).isEqualTo(next.certificate);
@@ -211,7 +219,7 @@ class HostTlsTest {
         }
 
         void copy(String file, Path target) throws IOException {
-            Files.write(target.resolve(file), Files.readAllBytes(directory.resolve(file)));
+            PrivateFiles.restrict(Files.write(target.resolve(file), Files.readAllBytes(directory.resolve(file))));
         }
 
         SSLContext client(Keys... trusted) throws IOException {
@@ -238,7 +246,7 @@ class HostTlsTest {
 
     private String secret(String host, String text) throws IOException {
         return "internode-tls.secret-file = "
-                + HostConfig.quoted(Files.writeString(folder.resolve(host + ".secret"), text)
+                + HostConfig.quoted(PrivateFiles.write(folder.resolve(host + ".secret"), text)
                         .toString());
     }
 

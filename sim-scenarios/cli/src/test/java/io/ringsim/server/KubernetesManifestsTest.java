@@ -11,7 +11,6 @@ import io.ringsim.server.DeploymentFiles.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -94,6 +93,13 @@ class KubernetesManifestsTest {
         assertThat(instruction("USER"))
                 .containsExactly(
                         pod.text("securityContext", "runAsUser") + ":" + pod.text("securityContext", "runAsGroup"));
+    }
+
+    @Test
+    void onlyTheGroupOfTheHostReadsTheMountedSecrets() {
+        assertThat(Integer.parseInt(pod.text("volumes", "secret", "secret", "defaultMode")))
+                .isEqualTo(0440);
+        assertThat(pod.text("securityContext", "fsGroup")).isEqualTo(pod.text("securityContext", "runAsGroup"));
     }
 
     @Test
@@ -220,27 +226,24 @@ class KubernetesManifestsTest {
                 podName(ordinal) + "." + hostService.text("metadata", "name") + domain,
                 hostService.text("metadata", "name") + domain,
                 clientService.text("metadata", "name") + domain);
-        for (var init : pod.elements("initContainers")) {
-            create(network, init, ordinal, address).run(init.texts("command"));
-        }
-        var machine = create(network, container, ordinal, address);
+        var machine = create(network, ordinal, address);
         var command = new ArrayList<>(instruction("ENTRYPOINT"));
         command.addAll(container.texts("args"));
         machine.start(command);
         return machine;
     }
 
-    private StandInMachine create(StandInNetwork network, Part spec, int ordinal, String address) throws IOException {
+    private StandInMachine create(StandInNetwork network, int ordinal, String address) throws IOException {
         var machine =
-                network.machine(address + "-" + spec.text("name"), address).withImage();
+                network.machine(address + "-" + container.text("name"), address).withImage();
         var fields = new Part(Map.of("metadata.name", podName(ordinal), "metadata.namespace", NAMESPACE));
-        for (var variable : spec.has("env") ? spec.elements("env") : List.<Part>of()) {
+        for (var variable : container.elements("env")) {
             var value = variable.has("value")
                     ? variable.text("value")
                     : fields.text(variable.text("valueFrom", "fieldRef", "fieldPath"));
             machine.export(Map.of(variable.text("name"), value));
         }
-        for (var mount : spec.elements("volumeMounts")) {
+        for (var mount : container.elements("volumeMounts")) {
             var name = mount.text("name");
             var path = mount.text("mountPath");
             if (!pod.at("volumes").has(name)) {
@@ -257,7 +260,7 @@ class KubernetesManifestsTest {
                     machine.write(path + "/" + file.getKey(), file.getValue());
                 }
             } else if (pod.at("volumes", name).has("secret")) {
-                mountSecret(network, pod.text("volumes", name, "secret", "secretName"), machine, path);
+                mountSecret(network, pod.at("volumes", name, "secret"), machine, path);
             } else {
                 machine.mount(path, folder.resolve(address + "-volume-" + name));
             }
@@ -266,15 +269,16 @@ class KubernetesManifestsTest {
     }
 
     /** Mounts the files that the guide puts into the secret, with the permissions that Kubernetes gives them. */
-    private static void mountSecret(StandInNetwork network, String name, StandInMachine machine, String path)
+    private static void mountSecret(StandInNetwork network, Part secret, StandInMachine machine, String path)
             throws IOException {
-        var prefix = KUBECTL + "create secret generic " + name + " --from-file=";
+        var prefix = KUBECTL + "create secret generic " + secret.text("secretName") + " --from-file=";
         var source =
                 network.directory().resolve(commands(SECTION, prefix).get(0).substring(prefix.length()));
         try (var files = Files.newDirectoryStream(source)) {
             for (var file : files) {
                 var mounted = Files.copy(file, machine.file(path + "/" + file.getFileName()));
-                Files.setPosixFilePermissions(mounted, PosixFilePermissions.fromString("rw-r--r--"));
+                int mode = secret.has("defaultMode") ? Integer.parseInt(secret.text("defaultMode")) : 0644;
+                Files.setAttribute(mounted, "unix:mode", mode);
             }
         }
     }

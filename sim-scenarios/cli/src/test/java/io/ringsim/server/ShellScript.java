@@ -34,7 +34,8 @@ public final class ShellScript {
     /** The lock on the addresses and ports of the pages, if a script cannot have its own loopback interface. */
     private static final Path LOCK = Path.of(System.getProperty("java.io.tmpdir"), "ringsim-guide.lock");
 
-    private static final boolean HAS_OWN_LOOPBACK = hasOwnLoopback();
+    /** Whether a script runs in its own network namespace. */
+    static final boolean HAS_OWN_LOOPBACK = hasOwnLoopback();
 
     /** The standard output and the standard error of a script. */
     public record Output(String out, String err) {}

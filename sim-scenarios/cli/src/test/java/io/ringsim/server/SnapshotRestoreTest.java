@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.cli.BadFile;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.runtime.PrivateFiles;
 import io.ringsim.storage.sstable.Component;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -302,9 +303,7 @@ class SnapshotRestoreTest {
     }
 
     private Ring start(String name, int nodes, int replicas) throws IOException {
-        var token = Files.writeString(folder.resolve("token"), TOKEN);
-        token.toFile().setReadable(false, false);
-        token.toFile().setReadable(true, true);
+        var token = PrivateFiles.write(folder.resolve("token"), TOKEN);
         int port = TestPorts.reserve();
         int clients = TestPorts.reserve(nodes);
         var host = TestHosts.start(Files.writeString(folder.resolve(name + ".conf"), """

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandInMachine {
     private static final int ADMIN_PORT = 7180;
-    private static final Pattern PATH = Pattern.compile(
-            "/(etc/ringsim|etc/systemd|opt/ringsim|run/ringsim|run/secrets|usr/local/bin|var/lib/ringsim)");
+    private static final Pattern PATH =
+            Pattern.compile("/(etc/ringsim|etc/systemd|opt/ringsim|run/secrets|usr/local/bin|var/lib/ringsim)");
 
     private final StandInNetwork network;
     private final Path root;

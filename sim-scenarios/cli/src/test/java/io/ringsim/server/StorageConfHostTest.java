@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
+import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.Permissions;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.CompositeType;
@@ -19,6 +20,7 @@ import io.ringsim.input.Problem;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.runtime.PrivateFiles;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.ResourceLimits;
@@ -196,7 +198,7 @@ class StorageConfHostTest {
     @Test
     void beyondLoopbackTheSecretIsRequiredAsASystemProperty() throws IOException {
         var file = Files.writeString(folder.resolve("remote.xml"), FILE.replace(">127.8.9.2<", ">10.8.9.2<"));
-        var secret = Files.writeString(folder.resolve("secret"), "only-for-this-test");
+        var secret = PrivateFiles.write(folder.resolve("secret"), "only-for-this-test");
         var property = ConfigFactory.parseMap(Map.of("ringsim.host.internode-tls.secret-file", secret.toString()));
 
         assertThatThrownBy(() -> StorageConfHost.of(file))
@@ -220,6 +222,39 @@ class StorageConfHostTest {
                         "0.0.0.0", "SimpleAuthenticator", "RINGSIM_JAVA_OPTS=-Dringsim.host.cql-login-required=off");
         var waived = new StorageConfHost(file, () -> property.withFallback(ConfigFactory.load())).config();
         assertThat(waived.settings().clients().orElseThrow().bindAddress()).isEqualTo("0.0.0.0");
+    }
+
+    @Tag("full")
+    @Test
+    void beyondLoopbackALoginAndATokenNeedTlsFromSystemPropertiesOrTheirOptOuts() throws IOException {
+        var text = FILE.replaceFirst("<ThriftAddress>.*</ThriftAddress>", "")
+                .replace("</Storage>", "<ThriftAddress>0.0.0.0</ThriftAddress></Storage>")
+                .replace(">127.8.9.2<", ">10.8.9.2<")
+                .replace("AllowAllAuthenticator", "SimpleAuthenticator");
+        var file = Files.writeString(folder.resolve("login.xml"), text);
+        PrivateFiles.write(folder.resolve("passwd.properties"), "jsmith=havebadpass\n");
+        Files.writeString(folder.resolve("access.properties"), "Keyspace1=jsmith\n");
+        var keys = "{ key-store = %s, key-store-password = secret }"
+                .formatted(HostConfig.quoted(
+                        TestHosts.createKeyStore(folder, "secret").toString()));
+
+        assertThatThrownBy(() -> withProperties(file, "admin.tls-required = off"))
+                .hasMessageContainingAll("-Dringsim.host.cql-tls.key", "-Dringsim.host.cql-tls-required=off");
+        assertThatThrownBy(() -> withProperties(file, "cql-tls-required = off"))
+                .hasMessageContainingAll("-Dringsim.host.admin.tls.key", "-Dringsim.host.admin.tls-required=off");
+        var waived = withProperties(file, "cql-tls-required = off, admin.tls-required = off");
+        var secured = withProperties(file, "cql-tls " + keys + ", admin.tls " + keys);
+
+        assertThat(List.of(waived, secured))
+                .allMatch(admission -> admission.passwords().isLoginRequired());
+        assertThat(secured.tls()).isPresent();
+    }
+
+    private static CqlAccessSettings withProperties(Path file, String keys) {
+        var properties = ConfigFactory.parseString("internode-tls.required = off, admin.token-file = token, " + keys)
+                .atPath("ringsim.host");
+        var host = new StorageConfHost(file, () -> properties.withFallback(ConfigFactory.load()));
+        return host.config().settings().clients().orElseThrow().admission();
     }
 
     /** Replaces each value of the file in turn. Any exception other than BadInputException would be exit code 70. */
@@ -259,7 +294,7 @@ class StorageConfHostTest {
     @Test
     void theSimpleAuthenticatorReadsItsFilesBesideTheConfiguration() throws IOException {
         var text = FILE.replace("AllowAllAuthenticator", "SimpleAuthenticator");
-        Files.writeString(folder.resolve("passwd.properties"), "jsmith=havebadpass\nElvis\\ Presley=graceland\n");
+        PrivateFiles.write(folder.resolve("passwd.properties"), "jsmith=havebadpass\nElvis\\ Presley=graceland\n");
         Files.writeString(folder.resolve("access.properties"), "Keyspace1=jsmith,Elvis Presley\nOther.<ro>=jsmith\n");
 
         var admission = read(text).settings().clients().orElseThrow().admission();
@@ -274,14 +309,14 @@ class StorageConfHostTest {
     @Test
     void invalidSimpleAuthenticatorFilesAreRejectedWithTheLineNumber() throws IOException {
         var text = FILE.replace("AllowAllAuthenticator", "SimpleAuthenticator");
-        Files.writeString(folder.resolve("passwd.properties"), "# users\njsmith\n");
+        PrivateFiles.write(folder.resolve("passwd.properties"), "# users\njsmith\n");
 
         assertThatThrownBy(() -> read(text))
                 .isInstanceOf(BadInputException.class)
                 .hasMessageContaining("passwd.properties:2:1: the line has no password")
                 .hasMessageContaining("access.properties: cannot be read");
 
-        Files.writeString(folder.resolve("passwd.properties"), "jsmith=havebadpass\n");
+        PrivateFiles.write(folder.resolve("passwd.properties"), "jsmith=havebadpass\n");
         Files.writeString(folder.resolve("access.properties"), "<modify-keyspaces>=jsmith\nKeyspace1=jsmiht\n");
 
         assertThatThrownBy(() -> read(text))

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Main;
+import io.ringsim.runtime.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -60,9 +61,7 @@ final class TestHost {
     static TestHost of(Path folder, String name, String rack, TestLan.Place place, List<TestLan.Place> seeds, int nodes)
             throws IOException {
         var host = new TestHost(folder, name, place);
-        Files.writeString(folder.resolve("token"), TOKEN);
-        folder.resolve("token").toFile().setReadable(false, false);
-        folder.resolve("token").toFile().setReadable(true, true);
+        PrivateFiles.write(folder.resolve("token"), TOKEN);
         var addresses = seeds.stream().map(seed -> "\"" + seed.seed() + "\"").toList();
         Files.writeString(host.config(), """
             ringsim.host {

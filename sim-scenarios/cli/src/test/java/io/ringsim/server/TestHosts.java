@@ -11,6 +11,7 @@ import io.ringsim.host.HostQueries;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.runtime.OtherJvm;
+import io.ringsim.runtime.PrivateFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -110,6 +111,6 @@ public final class TestHosts {
         assertThat(ChildProcess.start("keytool", keytool).awaitExit())
                 .as("the exit code of keytool")
                 .isZero();
-        return folder.resolve("host.p12");
+        return PrivateFiles.restrict(folder.resolve("host.p12"));
     }
 }

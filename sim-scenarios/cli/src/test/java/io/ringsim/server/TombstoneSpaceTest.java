@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.host.metrics.HostMetrics;
+import io.ringsim.runtime.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +40,7 @@ class TombstoneSpaceTest {
 
     @Test
     void theScheduledRepairAndACompactionFreeTheSpaceOnEveryReplica() throws IOException {
-        var token = Files.writeString(folder.resolve("token"), TestHost.TOKEN);
-        token.toFile().setReadable(false, false);
-        token.toFile().setReadable(true, true);
+        PrivateFiles.write(folder.resolve("token"), TestHost.TOKEN);
         start("h1", seed, "cql-port = " + cqlPort);
         start("h2", TestPorts.reserve(), "");
         start("h3", TestPorts.reserve(), "");

@@ -5,6 +5,7 @@ import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.runtime.World;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -18,13 +19,16 @@ public final class Exposure {
 
     /** Returns whether a host's Artery or CQL port binds beyond loopback. A simulated host opens no real port. */
     static boolean isExposed(ActorSystem<?> system, HostSettings settings) {
-        if (isSimulated(system)) {
-            return false;
-        } else if (!HostLinks.hasArtery(system)) {
-            return hasExposedCqlPort(settings);
+        return !isSimulated(system) && (exposedArtery(system).isPresent() || hasExposedCqlPort(settings));
+    }
+
+    /** Returns the address that an application's Artery binds, or empty if it has no Artery beyond loopback. */
+    static Optional<String> exposedArtery(ActorSystem<?> system) {
+        if (!HostLinks.hasArtery(system)) {
+            return Optional.empty();
         }
         var bind = system.settings().config().getString(ARTERY_BIND);
-        return isExposed(bind.isEmpty() ? system.address().getHost().orElseThrow() : bind, settings);
+        return (bind.isEmpty() ? system.address().getHost() : Optional.of(bind)).filter(host -> !isLoopback(host));
     }
 
     /** Returns whether Artery's address, or that of the CQL port, is beyond loopback. */

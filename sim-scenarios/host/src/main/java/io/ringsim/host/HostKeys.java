@@ -64,7 +64,12 @@ public final class HostKeys {
             .getConfig(ROOT)
             .withFallback(keysOf(TuningKeys.defaults(Profile.RINGSIM)));
 
+    public static final String CQL_TLS = "cql-tls";
+    public static final String ADMIN_TLS = "admin.tls";
+
     static final String IN_MEMORY = "in-memory";
+
+    private static final String INTERNODE_REQUIRED = TlsKeys.INTERNODE + ".required";
 
     private static final int PORT_MAX = 65_535;
 
@@ -110,10 +115,11 @@ public final class HostKeys {
             }
         }
         var settings = keys.settings();
-        if (settings.channels().isPresent()) { // otherwise all traffic uses the Artery that the application owns
-            keys.checkInternodeTls(/* prefix= */ "");
-        }
         if (!Exposure.isSimulated(system)) {
+            keys.checkArteryTls(system);
+            if (settings.channels().isPresent()) {
+                keys.checkInternodeTls(/* prefix= */ "");
+            }
             keys.checkCqlUsers(settings);
         }
         if (problems.hasErrors()) {
@@ -262,6 +268,10 @@ public final class HostKeys {
                 remedy);
     }
 
+    void report(Problem problem) {
+        problems.add(problem);
+    }
+
     private void report(ConfigOrigin origin, Severity severity, String description, String remedy) {
         // The configuration of an application can consist of several files. A process has one.
         Optional<String> source = application.isPresent() ? userFileOf(origin) : Optional.empty();
@@ -288,8 +298,9 @@ public final class HostKeys {
         return application.flatMap(system -> system.address().getHost()).orElseGet(() -> text("listen-address"));
     }
 
-    public Optional<CqlAccessSettings.Tls> adminTls() {
-        return new TlsKeys(this, "admin.tls").clientTls();
+    /** Reads {@link #CQL_TLS} or {@link #ADMIN_TLS}. */
+    public Optional<CqlAccessSettings.Tls> clientTls(String section) {
+        return new TlsKeys(this, section).clientTls();
     }
 
     public String text(String key) {
@@ -409,7 +420,7 @@ public final class HostKeys {
         checkReplacedNodes(settings, host);
 
         int cqlPort = port("cql-port");
-        var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").clientTls());
+        var admission = CqlAccessSettings.of(users()).withTls(clientTls(CQL_TLS));
         if (cqlPort != 0) {
             settings = settings.with(new ClientPorts(bindAddress(), cqlPort, admission));
         }
@@ -426,7 +437,7 @@ public final class HostKeys {
         // An embedded host opens a stream port only on request, because the application would not have secured it.
         boolean hasStreamPort = application.isEmpty()
                 || isChanged("stream-port")
-                || internodeTls().isSetForPeers();
+                || internodeTls().isSet();
         return hasStreamPort ? settings.withChannels(channels()) : settings;
     }
 
@@ -466,62 +477,98 @@ public final class HostKeys {
     }
 
     /**
-     * Checks that the ports between hosts have mutual TLS, or listen on a loopback address, unless the configuration
-     * waives that.
+     * Reports a port that listens beyond loopback without a protection, unless the configuration waives that protection.
      *
+     * @param key the key at which to report the error
+     * @param risk what can happen without the protection
+     * @param waiver the key that waives the protection if it is off
      * @param prefix the text before a key in the remedy, which shows how to set it
      */
-    public void checkInternodeTls(String prefix) {
-        var required = TlsKeys.INTERNODE + ".required";
-        boolean isRequired = read(required, false, config -> config.getBoolean(required), "use on or off");
-        if (!isRequired || Exposure.isLoopback(bindAddress())) {
-            return;
-        }
-        var waiver = "; on a network that only hosts can reach, " + prefix + required + "=off waives this";
-        if (!internodeTls().isSetForPeers()) {
+    private void checkPort(
+            String key, String address, boolean isProtected, String risk, String remedy, String waiver, String prefix) {
+        boolean isRequired = read(waiver, false, config -> config.getBoolean(waiver), "use on or off");
+        if (isRequired && !isProtected && !Exposure.isLoopback(address)) {
             reportInvalid(
-                    text("bind-address").isEmpty() ? "listen-address" : "bind-address",
-                    bindAddress()
-                            + " is not a loopback address, and without TLS between hosts, anyone on the network can read the ring's data",
-                    "create a secret with (umask 077; head -c 24 /dev/urandom | base64 > secret), copy it to every host, and set "
-                            + prefix + TlsKeys.INTERNODE + ".secret-file=secret" + waiver);
-        } else if (application.isPresent() && !hasTlsTransport(application.get())) {
-            reportInvalid(
-                    TlsKeys.INTERNODE,
-                    "protects only the streamed files of an embedded host, and the application's Artery has no TLS",
-                    "set " + TRANSPORT + " = tls-tcp" + waiver);
-        }
-    }
-
-    private static boolean hasTlsTransport(ActorSystem<?> system) {
-        return system.settings().config().getString(TRANSPORT).equals("tls-tcp");
-    }
-
-    /**
-     * Checks that the CQL port requires a login, or listens on a loopback address, unless the configuration waives that.
-     *
-     * @param remedy how to require a login
-     * @param prefix the text before a key in the remedy, which shows how to set it
-     */
-    public void checkCqlLogin(HostSettings settings, String remedy, String prefix) {
-        var required = "cql-login-required";
-        boolean isRequired = read(required, false, config -> config.getBoolean(required), "use on or off");
-        var open = settings.clients().filter(ports -> ports.admission().allowsAnonymous());
-        if (isRequired && open.isPresent() && Exposure.hasExposedCqlPort(settings)) {
-            reportInvalid(
-                    "cql-port",
-                    "listens on " + open.get().bindAddress()
-                            + ", which is not a loopback address, and without a login, anyone on the network can read and delete the ring's data",
-                    remedy + "; on a network that only trusted clients can reach, " + prefix + required
+                    key,
+                    address + " is not a loopback address, and " + risk,
+                    remedy + "; on a network that only trusted machines can reach, " + prefix + waiver
                             + "=off waives this");
         }
     }
 
-    /** Checks the login of a host that is configured by {@code cql-users}. An invalid file has its own error. */
+    /** Checks that the ports between hosts have mutual TLS beyond loopback. An embedded host has only the stream port. */
+    public void checkInternodeTls(String prefix) {
+        checkPort(
+                text("bind-address").isEmpty() ? "listen-address" : "bind-address",
+                bindAddress(),
+                internodeTls().isSet(),
+                "without TLS between hosts, anyone on the network can read the ring's data",
+                "create a secret with (umask 077; head -c 24 /dev/urandom | base64 > secret), copy it to every host, and set "
+                        + prefix + TlsKeys.INTERNODE + ".secret-file=secret",
+                INTERNODE_REQUIRED,
+                prefix);
+    }
+
+    private void checkArteryTls(ActorSystem<?> system) {
+        Exposure.exposedArtery(system)
+                .ifPresent(address -> checkPort(
+                        INTERNODE_REQUIRED,
+                        address,
+                        system.settings().config().getString(TRANSPORT).equals("tls-tcp"),
+                        "the application's Artery has no TLS there, so anyone on the network can join the ring and read its data",
+                        "set " + TRANSPORT + " = tls-tcp",
+                        INTERNODE_REQUIRED,
+                        ROOT + "."));
+    }
+
+    /** Checks that an admin port with a token has TLS beyond loopback. */
+    public void checkAdminTls(String prefix) {
+        checkPort(
+                "admin.token-file",
+                text("admin.address"),
+                file("admin.token-file").isEmpty() || new TlsKeys(this, ADMIN_TLS).isSet(),
+                "without TLS, anyone on the network can read the admin token",
+                tlsRemedy(prefix + ADMIN_TLS),
+                "admin.tls-required",
+                prefix);
+    }
+
+    /**
+     * Checks that the CQL port requires a login beyond loopback, and that the login has TLS.
+     *
+     * @param remedy how to require a login
+     */
+    public void checkCqlLogin(ClientPorts ports, String remedy, String prefix) {
+        var admission = ports.admission();
+        checkPort(
+                "cql-port",
+                ports.bindAddress(),
+                !admission.allowsAnonymous(),
+                "without a login, anyone on the network can read and delete the ring's data",
+                remedy,
+                "cql-login-required",
+                prefix);
+        checkPort(
+                "cql-port",
+                ports.bindAddress(),
+                !admission.passwords().isLoginRequired() || new TlsKeys(this, CQL_TLS).isSet(),
+                "without TLS, anyone on the network can read the passwords and data of clients",
+                tlsRemedy(prefix + CQL_TLS),
+                "cql-tls-required",
+                prefix);
+    }
+
+    private static String tlsRemedy(String section) {
+        return "set " + section + ".certificates and " + section + ".key, or a key store (see docs/guides/secure.md)";
+    }
+
+    /** Checks the login of a host that is configured by {@code cql-users}. A file without valid users has its own error. */
     public void checkCqlUsers(HostSettings settings) {
-        if (file("cql-users").isEmpty()) {
-            checkCqlLogin(settings, "set cql-users to a file with a user=password line", /* prefix= */ "");
-        }
+        settings.clients()
+                .filter(ports ->
+                        file("cql-users").isEmpty() || !ports.admission().allowsAnonymous())
+                .ifPresent(ports ->
+                        checkCqlLogin(ports, "set cql-users to a file with a user=password line", /* prefix= */ ""));
     }
 
     private Passwords users() {

@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.host.security.RenewingTls;
+import io.ringsim.input.BadInputException;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,12 +40,15 @@ final class TlsKeys {
         } else if (!files().isEmpty()) {
             return reject("has both a secret-file and certificates", "specify one of them");
         }
-        return load(List.of(secret.get()), () -> new RenewingTls.Loaded(Tls.ofSecret(secret.get()), Optional.empty()));
+        return load(
+                secret.get(),
+                List.of(secret.get()),
+                () -> new RenewingTls.Loaded(Tls.ofSecret(secret.get()), Optional.empty()));
     }
 
-    /** Returns true if the section for connections between hosts names any file, valid or not. */
-    boolean isSetForPeers() {
-        return has("secret-file") || !files().isEmpty();
+    /** Returns true if the section names any file, valid or not. */
+    boolean isSet() {
+        return (section.equals(INTERNODE) && has("secret-file")) || !files().isEmpty();
     }
 
     /**
@@ -80,6 +84,7 @@ final class TlsKeys {
         }
         var trusted = file("trusted");
         return load(
+                key.get(),
                 files(),
                 () -> new RenewingTls.Loaded(
                         trusted.isPresent()
@@ -97,6 +102,7 @@ final class TlsKeys {
         var trusted = file("trust-store");
         var trustPassword = keys.text(section + ".trust-store-password").toCharArray();
         return load(
+                store.get(),
                 files(),
                 () -> new RenewingTls.Loaded(
                         trusted.isPresent()
@@ -105,9 +111,12 @@ final class TlsKeys {
                         Tls.expiryOfKeyStore(store.get(), password)));
     }
 
-    private Optional<SSLContext> load(List<Path> files, RenewingTls.Loader loader) {
+    private Optional<SSLContext> load(Path secret, List<Path> files, RenewingTls.Loader loader) {
         try {
-            return Optional.of(RenewingTls.of(section, files, loader));
+            return Optional.of(RenewingTls.of(section, secret, files, loader));
+        } catch (BadInputException refused) {
+            refused.problems().forEach(keys::report);
+            return Optional.empty();
         } catch (IOException unusable) {
             return reject(
                     String.valueOf(unusable.getMessage()), "check the paths, permissions and content of the files");

@@ -8,6 +8,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.runtime.PrivateFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,10 @@ class ExposureTest {
         akka.remote.artery { canonical { hostname = "127.0.0.1", port = 0 }, bind.bind-timeout = 60s }
         ringsim.host { name = a, initial-hosts = 1, keyspaces.shop.replication.replication_factor = 1 }
         """;
-    private static final String EXPOSED_ARTERY = ARTERY + "akka.remote.artery.bind.hostname = \"0.0.0.0\"\n";
+    private static final String EXPOSED_ARTERY = ARTERY + """
+        akka.remote.artery.bind.hostname = "0.0.0.0"
+        ringsim.host.internode-tls.required = off
+        """;
 
     @TempDir
     private Path folder;
@@ -50,19 +55,79 @@ class ExposureTest {
     @Test
     void aCqlPortBeyondLoopbackNeedsALoginOrAnOptOut() throws IOException {
         var open = EXPOSED + "cql-port = 9042\n";
-        var users = Files.writeString(folder.resolve("users"), "alice=tea\n");
+        var users = PrivateFiles.write(folder.resolve("users"), "alice=tea\n");
 
         assertThatThrownBy(() -> deployed(open))
                 .hasMessageContainingAll("host.conf:4:1: cql-port", "0.0.0.0", "cql-users", "cql-login-required=off");
-        assertThat(allowsAnonymous(deployed(open + "cql-users = " + quoted(users))))
+        assertThat(allowsAnonymous(deployed(open + "cql-tls-required = off, cql-users = " + quoted(users))))
                 .isFalse();
         assertThat(allowsAnonymous(deployed(open + "cql-login-required = off"))).isTrue();
         assertThat(allowsAnonymous(deployed("cql-port = 9042"))).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.0.0", "::", "10.0.0.1"})
+    void aLoginBeyondLoopbackNeedsTlsOrItsOwnOptOut(String address) throws IOException {
+        var users = PrivateFiles.write(folder.resolve("users"), "alice=tea\n");
+        var login = "cql-port = 9042, cql-users = " + quoted(users) + "\n";
+        var exposed = login + "bind-address = \"" + address + "\", internode-tls.required = off\n";
+
+        assertThatThrownBy(() -> deployed(exposed + "cql-login-required = off, admin.tls-required = off"))
+                .hasMessageContainingAll(address, "cql-tls.certificates", "cql-tls-required=off");
+        assertThat(allowsAnonymous(deployed(exposed + "cql-tls-required = off")))
+                .isFalse();
+        assertThat(allowsAnonymous(deployed(login))).isFalse();
+        assertThatThrownBy(() -> deployed(EXPOSED + "cql-port = 9042, cql-tls-required = off"))
+                .hasMessageContaining("cql-login-required=off");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.0.0", "::", "10.0.0.1"})
+    void anAdminTokenBeyondLoopbackNeedsTlsOrItsOwnOptOut(String address) throws IOException {
+        var exposed = "admin.address = \"" + address + "\"\n";
+        var token = "admin.token-file = token\n";
+
+        assertThatThrownBy(() -> deployed(exposed + token + "cql-tls-required = off, internode-tls.required = off"))
+                .hasMessageContainingAll(address, "admin.tls.certificates", "admin.tls-required=off");
+        assertThat(deployed(exposed + token + "admin.tls-required = off")
+                        .admin()
+                        .tokenFile())
+                .isPresent();
+        assertThat(deployed(EXPOSED + token).admin().tokenFile()).isPresent();
+        assertThat(deployed(exposed).admin().tokenFile()).isEmpty();
+    }
+
+    @Test
+    void anOptOutIsOnOrOff() {
+        assertThatThrownBy(() -> deployed("cql-port = 9042, cql-tls-required = never, admin.tls-required = never"))
+                .hasMessageContainingAll("cql-tls-required: has the wrong", "admin.tls-required: has the wrong");
+    }
+
+    @Tag("full")
+    @Test
+    void anEmbeddedStreamPortOrLoginBeyondLoopbackNeedsTlsOrItsOptOut() throws IOException {
+        var system = start("ringsim.host.bind-address = \"0.0.0.0\"").system();
+        var secret = quoted(PrivateFiles.write(folder.resolve("secret"), "alice=only-for-this-test"));
+        var login = "cql-port = 9042, cql-users = " + secret;
+        Function<String, HostSettings> create = keys -> HostSettings.create(system, ConfigFactory.parseString(keys));
+
+        assertThatThrownBy(() -> create.apply("stream-port = 25521")).hasMessageContaining("0.0.0.0 is not a loopback");
+        assertThat(create.apply("internode-tls.secret-file = " + secret)
+                        .channels()
+                        .orElseThrow()
+                        .tls())
+                .isPresent();
+        assertThat(create.apply("stream-port = 25521, internode-tls.required = off")
+                        .channels())
+                .isPresent();
+        assertThat(create.apply("internode-tls.required = off").channels()).isEmpty();
+        assertThatThrownBy(() -> create.apply(login)).hasMessageContaining("cql-tls-required=off");
+        assertThat(create.apply(login + ", cql-tls-required = off").clients()).isPresent();
+    }
+
     @Test
     void aUsersFileWithoutUsersOpensNoPort() throws IOException {
-        var users = Files.writeString(folder.resolve("users"), "# nobody yet\n");
+        var users = PrivateFiles.write(folder.resolve("users"), "# nobody yet\n");
 
         assertThatThrownBy(() -> deployed(EXPOSED + "cql-port = 9042, cql-users = " + quoted(users)))
                 .hasMessageContaining(users.toString());

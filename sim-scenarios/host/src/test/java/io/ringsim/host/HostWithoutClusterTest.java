@@ -18,12 +18,12 @@ import io.ringsim.host.setting.SettingTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingEvent;
+import io.ringsim.runtime.PrivateFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -314,24 +314,14 @@ class HostWithoutClusterTest {
     }
 
     @Test
-    void aStreamPortBeyondLoopbackNeedsTlsOnBothPortsOrAnOptOut(@TempDir Path folder) throws IOException {
-        var open = "ringsim.host { bind-address = \"0.0.0.0\", stream-port = 25521 }\n";
-        var secret = open + "ringsim.host.internode-tls.secret-file = "
-                + ConfigUtil.quoteString(Files.writeString(folder.resolve("secret"), "only-for-this-test")
-                        .toString());
+    void aSimulatedHostNeedsNoTlsBeyondLoopback(@TempDir Path folder) throws IOException {
+        var users = PrivateFiles.write(folder.resolve("users"), "alice=tea");
 
-        assertThatThrownBy(() -> settings(open)).hasMessageContaining("0.0.0.0 is not a loopback address");
-        assertThatThrownBy(() -> settings(secret)).hasMessageContaining("the application's Artery has no TLS");
-        assertThat(settings(secret + "\nakka.remote.artery.transport = tls-tcp")
-                        .channels()
-                        .orElseThrow()
-                        .tls())
-                .isPresent();
-        assertThat(settings(open + "ringsim.host.internode-tls.required = off").channels())
-                .isPresent();
-        assertThat(settings("ringsim.host { bind-address = \"0.0.0.0\", internode-tls.required = off }")
-                        .channels())
-                .isEmpty();
+        var settings = settings(Members.CLUSTER + """
+            ringsim.host { bind-address = "0.0.0.0", stream-port = 25521, cql-port = 9042, cql-users = %s }
+            """.formatted(ConfigUtil.quoteString(users.toString())));
+
+        assertThat(settings.clients()).isPresent();
     }
 
     private static HostSettings settings(String config) {

@@ -3,6 +3,7 @@ package io.ringsim.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import java.util.List;
 import java.util.Map;
 
 /** The Akka configuration of simulated rings and hosts, which must be the same in every project that runs a seed. */
@@ -29,9 +30,11 @@ public final class LibraryConfig {
     static Config of(Config properties) {
         var config = ConfigFactory.parseResources(LibraryConfig.class.getClassLoader(), "reference.conf")
                 .withFallback(properties.withoutPath("akka").withoutPath("ringsim"))
-                .resolve()
-                .withValue("ringsim.host.internode-tls.required", ConfigValueFactory.fromAnyRef(false))
-                .withValue("ringsim.host.cql-login-required", ConfigValueFactory.fromAnyRef(false));
+                .resolve();
+        for (var key :
+                List.of("internode-tls.required", "cql-login-required", "cql-tls-required", "admin.tls-required")) {
+            config = config.withValue("ringsim.host." + key, ConfigValueFactory.fromAnyRef(false));
+        }
         for (var key :
                 properties.entrySet().stream().map(Map.Entry::getKey).sorted().toList()) {
             if (key.matches("akka\\..*\\.\"?\\d+\"?")) {

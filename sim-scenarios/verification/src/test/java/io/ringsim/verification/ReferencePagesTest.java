@@ -152,7 +152,7 @@ class ReferencePagesTest {
 
             ## TLS keys
 
-            `cql-tls`, `admin.tls` and `internode-tls` each have these keys, as in `cql-tls.key-store`. The files are reloaded when they change. Clients need a certificate only if you configure trusted certificates.
+            `cql-tls`, `admin.tls` and `internode-tls` each have these keys, as in `cql-tls.key-store`. The files are reloaded when they change. A key or key store [must not be world-readable](../guides/secure.md#protect-the-secret-files). Clients need a certificate only if you configure trusted certificates.
 
             | key | default | description |
             |---|---|---|

@@ -36,7 +36,7 @@ public record Passwords(SortedMap<String, String> byUser, Form form) {
         this(byUser, Form.PLAIN);
     }
 
-    boolean isLoginRequired() {
+    public boolean isLoginRequired() {
         return !byUser.isEmpty();
     }
 

@@ -5,6 +5,7 @@ import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.BadInputException;
+import io.ringsim.input.SecretFile;
 import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import io.ringsim.operation.RequestForm;
@@ -230,6 +231,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     private String readToken() {
         var file = tokenFile == null ? findGeneratedTokenFile() : tokenFile;
+        SecretFile.check(file);
         try {
             return Source.readText(file, Source.MAX_SETTINGS_BYTES).strip();
         } catch (IOException unreadable) {

@@ -9,6 +9,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.file.PluginJars;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.MalformedTextException;
+import io.ringsim.input.SecretFile;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.streaming.channel.SharedSecret;
@@ -78,9 +79,11 @@ public final class SweepWorkers {
 
     /** Reads the shared secret. No option takes the secret itself, because other users can see a process's arguments. */
     private static SharedSecret readSecret(String file) {
-        var secret = file.isEmpty()
-                ? System.getenv().getOrDefault(SECRET_VARIABLE, "")
-                : Source.read(Path.of(file)).text();
+        var secret = System.getenv().getOrDefault(SECRET_VARIABLE, "");
+        if (!file.isEmpty()) {
+            SecretFile.check(Path.of(file));
+            secret = Source.read(Path.of(file)).text();
+        }
         try {
             return new SharedSecret(secret);
         } catch (IllegalArgumentException invalid) {
@@ -88,7 +91,7 @@ public final class SweepWorkers {
                     "--secret-file",
                     "a sweep and its workers need a shared secret of at least " + SharedSecret.MIN_LENGTH
                             + " random characters, on one line",
-                    "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in "
+                    "create one with (umask 077; head -c 24 /dev/urandom | base64 > secret), and pass that file, or set "
                             + SECRET_VARIABLE,
                     invalid);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.runtime.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class EmptyTokenTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " \n"})
     void anEmptyTokenFileFailsTheCheckTheStartAndAnOperation(String text) throws IOException {
-        var token = Files.writeString(folder.resolve("token"), text).toString();
+        var token = PrivateFiles.write(folder.resolve("token"), text).toString();
         var data = folder.resolve("data");
         var config = Files.writeString(folder.resolve("host.conf"), """
             ringsim.host { name = h1, seeds = ["127.0.0.1:25520"], data-directory = %s, admin.token-file = %s }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.cql.ddl.PasswordHashes;
+import io.ringsim.runtime.PrivateFiles;
 import io.ringsim.server.HostLogs;
 import io.ringsim.server.TestHosts;
 import io.ringsim.server.TestPorts;
@@ -41,7 +42,7 @@ class SecuredHostTest {
 
     @Test
     void aSweepAndAWorkerRefuseToStartWithAWeakSecret() throws IOException {
-        var weak = Files.writeString(folder.resolve("secret"), "s3cret").toString();
+        var weak = PrivateFiles.write(folder.resolve("secret"), "s3cret").toString();
         var out = folder.toString();
 
         var worker = CommandResult.with("node", "--worker", "127.0.0.1:1", "--secret-file", weak);
@@ -59,8 +60,7 @@ class SecuredHostTest {
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void aHostClosesItsDirectoryAndServesItsAdminPortOnlyOverTls() throws Exception {
         var trusted = createKeyStore().toString();
-        var token = Files.writeString(folder.resolve("token"), "0123456789abcdef");
-        Files.setPosixFilePermissions(token, PosixFilePermissions.fromString("rw-------"));
+        var token = PrivateFiles.write(folder.resolve("token"), "0123456789abcdef");
         var data = Files.createDirectory(folder.resolve("data"));
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
         var config = Files.writeString(folder.resolve("h1.conf"), """

@@ -134,14 +134,19 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         keys.checkGcThresholds();
         if (resolved.hasPath(SchemaFileUpdater.STORAGE_CONF)) { // that file has its own address and login for clients
             keys.checkInternodeTls(PROPERTY_PREFIX);
+            keys.checkAdminTls(PROPERTY_PREFIX);
         } else {
             keys.checkInternodeTls(/* prefix= */ "");
+            keys.checkAdminTls(/* prefix= */ "");
             keys.checkCqlUsers(settings);
         }
         checkArteryTransport(file, resolved, defaults, problems);
         var akka = buildAkkaConfig(keys, resolved, tls(settings).isPresent());
         var admin = new Admin(
-                keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
+                keys.text("admin.address"),
+                keys.port("admin.port"),
+                keys.file("admin.token-file"),
+                keys.clientTls(HostKeys.ADMIN_TLS));
         keys.directories(); // only to record the problems of these keys
         OpenPorts.warning(file, settings).ifPresent(problems::add);
         warnOfDowningSettings(file, resolved, defaults, problems);

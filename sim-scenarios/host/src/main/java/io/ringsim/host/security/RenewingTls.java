@@ -1,6 +1,7 @@
 package io.ringsim.host.security;
 
 import io.ringsim.input.BadInputException;
+import io.ringsim.input.SecretFile;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class RenewingTls extends SSLContextSpi {
     }
 
     private final String section;
+    private final Path secret;
     private final List<Path> files;
     private final Loader loader;
 
@@ -58,8 +60,9 @@ public final class RenewingTls extends SSLContextSpi {
 
     private Loaded loaded;
 
-    private RenewingTls(String section, List<Path> files, Loader loader) throws IOException {
+    private RenewingTls(String section, Path secret, List<Path> files, Loader loader) throws IOException {
         this.section = section;
+        this.secret = secret;
         this.files = files;
         this.loader = loader;
         this.attemptedVersions = versions();
@@ -70,10 +73,12 @@ public final class RenewingTls extends SSLContextSpi {
      * Loads a context.
      *
      * @param section the name of the settings, for the log
+     * @param secret the one of the files that has the private key or the shared secret
      * @throws IOException if the files are unusable now
+     * @throws BadInputException if {@code secret} is world-readable
      */
-    public static SSLContext of(String section, List<Path> files, Loader loader) throws IOException {
-        var renewing = new RenewingTls(section, files, loader);
+    public static SSLContext of(String section, Path secret, List<Path> files, Loader loader) throws IOException {
+        var renewing = new RenewingTls(section, secret, files, loader);
         return new Context(renewing, renewing.loaded.context());
     }
 
@@ -98,7 +103,7 @@ public final class RenewingTls extends SSLContextSpi {
             try {
                 loaded = load();
                 LOG.info("{}: reloaded {} for new connections", section, files);
-            } catch (IOException failure) {
+            } catch (IOException | BadInputException failure) {
                 LOG.warn(
                         "{}: keeping the previous keys until the files are corrected: {}",
                         section,
@@ -114,6 +119,7 @@ public final class RenewingTls extends SSLContextSpi {
                 throw new IOException(file + " is not a readable file");
             }
         }
+        SecretFile.check(secret);
         try {
             return loader.load();
         } catch (BadInputException | IllegalArgumentException malformed) { // too large, or invalid Base64
@@ -127,11 +133,12 @@ public final class RenewingTls extends SSLContextSpi {
 
     /**
      * Returns a string that changes when the file changes. It includes a hash of the content, because a copy can
-     * preserve the modification time, and two writes can have the same modification time.
+     * preserve the modification time, and two writes can have the same modification time. It includes the
+     * mode, so that a file that was refused is loaded after a {@code chmod}.
      */
     private static String version(Path file) {
         try {
-            return Files.getLastModifiedTime(file) + " "
+            return Files.getLastModifiedTime(file) + " " + SecretFile.isWorldReadable(file) + " "
                     + Arrays.hashCode(Source.readBytes(file, Source.MAX_SETTINGS_BYTES));
         } catch (IOException | BadInputException unreadable) {
             return unreadable.toString();

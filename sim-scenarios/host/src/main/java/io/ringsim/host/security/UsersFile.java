@@ -6,6 +6,7 @@ import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.PropertiesText;
+import io.ringsim.input.SecretFile;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -68,6 +69,7 @@ public final class UsersFile {
         if (entries.isEmpty() && !problems.hasErrors()) {
             addError(file, /* line= */ 0, "has no users", "add one user=password line per user", problems);
         }
+        SecretFile.check(file, problems);
         return new Passwords(byUser, form);
     }
 

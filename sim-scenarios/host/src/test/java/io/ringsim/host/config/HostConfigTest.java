@@ -13,6 +13,7 @@ import io.ringsim.input.Problem;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
+import io.ringsim.runtime.PrivateFiles;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.commitlog.ReplayPolicy;
@@ -287,7 +288,7 @@ class HostConfigTest {
     @Tag("full")
     @Test
     void authenticationWithoutMutualTlsBetweenHostsIsWarnedOf() throws IOException {
-        var users = Files.writeString(folder.resolve("users"), "alice=tea\n");
+        var users = PrivateFiles.write(folder.resolve("users"), "alice=tea\n");
         var keys = "cql-port = 9042, cql-users = " + HostConfig.quoted(users.toString());
 
         assertThat(withKeys(keys).warnings().toString()).contains("the ports between hosts are open and unencrypted");
@@ -298,7 +299,7 @@ class HostConfigTest {
     private String secret(String text) throws IOException {
         return "internode-tls.secret-file = "
                 + HostConfig.quoted(
-                        Files.writeString(folder.resolve("secret"), text).toString());
+                        PrivateFiles.write(folder.resolve("secret"), text).toString());
     }
 
     @Tag("full")
@@ -376,11 +377,11 @@ class HostConfigTest {
         assertThatExceptionOfType(BadInputException.class)
                 .isThrownBy(() -> read(text))
                 .withMessageContaining("users: cannot be read");
-        Files.writeString(users, "# nobody yet\n");
+        PrivateFiles.write(users, "# nobody yet\n");
         assertThatExceptionOfType(BadInputException.class)
                 .isThrownBy(() -> read(text))
                 .withMessageContaining("users: has no users");
-        Files.writeString(users, "alice = first \\\n  second\nbob\nalice=third\ncarol=\\u12\ndan=$6$salt$hash\n");
+        PrivateFiles.write(users, "alice = first \\\n  second\nbob\nalice=third\ncarol=\\u12\ndan=$6$salt$hash\n");
         assertThatExceptionOfType(BadInputException.class)
                 .isThrownBy(() -> read(text))
                 .withMessageContaining("users:3:1: the line has no password")
@@ -388,7 +389,7 @@ class HostConfigTest {
                 .withMessageContaining("users:4:1: user alice is listed twice")
                 .withMessageContaining("users:5:1: \\u must be followed by four hexadecimal digits")
                 .satisfies(bad -> assertThat(bad).message().doesNotContain("third"));
-        Files.writeString(users, "alice=tea\n");
+        PrivateFiles.write(users, "alice=tea\n");
         assertThat(read(text).settings().clients().orElseThrow().toString())
                 .contains("alice")
                 .doesNotContain("tea");
