@@ -1,6 +1,5 @@
 package io.ringsim.storage;
 
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.Inventory;
@@ -38,16 +37,13 @@ public final class MissingData {
         // A running node may have freed a segment or dropped a table during the comparison. Read the inventory again,
         // and the schema, so that such paths are not reported.
         problems.keySet().retainAll(Inventory.read(disk).keySet());
-        var metadata = new NodeRecordFile(disk, partitioner).read().metadata();
-        if (metadata.format() > RingFormat.FIRST) {
-            // The store opens such a table as incomplete everywhere.
-            problems.entrySet()
-                    .removeIf(problem ->
-                            isTable(problem.getKey()) && problem.getValue().equals(MISSING));
-        }
-        var schema = metadata.schema();
+        var schema = new NodeRecordFile(disk, partitioner).read().metadata().schema();
         if (schema.isPresent()) {
-            problems.keySet().removeIf(path -> isTable(path) && schema.get().isObsolete(TableDirectories.parse(path)));
+            // The store opens a table without its directory as incomplete everywhere.
+            problems.entrySet()
+                    .removeIf(problem -> isTable(problem.getKey())
+                            && (problem.getValue().equals(MISSING)
+                                    || schema.get().isObsolete(TableDirectories.parse(problem.getKey()))));
         }
         return problems;
     }
@@ -61,7 +57,11 @@ public final class MissingData {
             }
         }
         if (vanished.isEmpty()
-                || new NodeRecordFile(disk, partitioner).read().metadata().format() == RingFormat.FIRST) {
+                || new NodeRecordFile(disk, partitioner)
+                        .read()
+                        .metadata()
+                        .schema()
+                        .isEmpty()) {
             Inventory.delete(disk);
         } else {
             Inventory.write(disk, vanished);

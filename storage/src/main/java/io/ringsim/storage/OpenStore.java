@@ -252,7 +252,6 @@ final class OpenStore {
         }
         Probe.VOTE_SYNCED.reachIf(newRecord.metadata().vote().promised().isPresent());
         unsavedRecord = null;
-        engine.tables().maybeAllowSalvage(newRecord);
         return true;
     }
 

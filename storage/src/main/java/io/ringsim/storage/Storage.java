@@ -211,7 +211,6 @@ public final class Storage {
                 setup.writing(),
                 tables -> {
                     record.metadata().committed().ifPresent(tables::setReplication); // before the replay can compact
-                    tables.maybeAllowSalvage(record);
                     startup.onTablesOpened(tables);
                 });
         var schema = record.metadata().schema();

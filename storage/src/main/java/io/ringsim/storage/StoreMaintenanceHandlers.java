@@ -184,9 +184,8 @@ final class StoreMaintenanceHandlers {
         long now = engine.nowSeconds();
         var gcBefore = new TreeMap<String, Long>();
         var states = new ArrayList<Recovery.TableState>();
-        boolean salvages = engine.tables().salvage().isAllowed();
         for (var table : engine.tables().inKeyspace(request.ranges().keyspace())) {
-            if (salvages) {
+            if (engine.tables().salvage().isEnabled()) {
                 states.add(table.fill().state(request.ranges().ranges()));
             }
             gcBefore.put(
@@ -195,7 +194,7 @@ final class StoreMaintenanceHandlers {
         }
         var entry = nodeRecord.get().metadata().committed();
         long topologyEpoch = entry.map(newest -> newest.topology().epoch()).orElse(0L);
-        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, gcBefore, salvages, states));
+        request.replyTo().tell(new Maintenance.RepairState(now, topologyEpoch, gcBefore, states));
         return Behaviors.same();
     }
 

@@ -14,7 +14,6 @@ import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
-import io.ringsim.network.wire.WireName;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.PaxosState;
 import io.ringsim.paxos.Proposal;
@@ -95,7 +94,6 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** Replicates a finished trace, so that clients can query it on the receiving node. */
-    @WireName("KeepTrace")
     record StoreTrace(long id, TracedRequest request) implements StorageMessage {
         @Override
         public long wireBytes() {
@@ -222,7 +220,6 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** Asks a peer to store a batch in its batchlog, and to replay the batch unless it is removed in time. */
-    @WireName("KeepBatch")
     record StoreBatch(long id, List<Mutation> writes) implements StorageMessage {
         public StoreBatch {
             writes = List.copyOf(writes);
@@ -240,11 +237,9 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** Acknowledges that the batch is stored in the sender's batchlog. */
-    @WireName("Kept")
     record BatchStored(long id) implements Response {}
 
     /** Removes a completed batch from the receiver's batchlog. */
-    @WireName("DropBatch")
     record RemoveBatch(long id) implements StorageMessage {
         @Override
         public String kind() {
@@ -255,15 +250,10 @@ public sealed interface StorageMessage extends WireMessage {
     /**
      * Asks a replica to act as the leader of a counter update.
      *
-     * @param failedLeaders the replicas that have passed the update on. A release of format 1 passes no update on
+     * @param failedLeaders the replicas that have passed the update on
      */
-    @WireName("Count")
     record CounterMutation(long id, Mutation steps, ConsistencyLevel level, List<NodeId> failedLeaders)
             implements StorageMessage {
-        public CounterMutation(long id, Mutation steps, ConsistencyLevel level) {
-            this(id, steps, level, List.of());
-        }
-
         @Override
         public long wireBytes() {
             return HEADER_BYTES + WireSizes.of(steps);
@@ -276,7 +266,6 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** The leader's response to a forwarded counter update. */
-    @WireName("Counted")
     record CounterResponse(long id, WriteOutcome outcome) implements Response {}
 
     /** Asks a replica to apply a mutation. */

@@ -27,9 +27,6 @@ public record ReplicationChange(
         boolean isSwitching,
         List<MissingData> missing,
         Optional<Obstacle> obstacle) {
-    /** The first {@linkplain RingFormat format} whose members know these changes. */
-    public static final int FORMAT = 2;
-
     /**
      * The reason why a change cannot continue, and the nodes that cause it.
      *

@@ -100,7 +100,7 @@ public interface Maintenance {
         }
     }
 
-    /** Records that the existing tables with rows are {@linkplain Recovery incomplete} in the ranges. Requires format 2. */
+    /** Records that the existing tables with rows are {@linkplain Recovery incomplete} in the ranges. */
     record MarkIncomplete(List<KeyspaceRanges> ranges, ActorRef<? super Result> replyTo) implements Suspension {}
 
     /** Makes the old copies of the ranges live again, and replies once that is durable. */
@@ -149,21 +149,12 @@ public interface Maintenance {
      *
      * @param topologyEpoch the last log entry that changed the topology, as far as the store knows
      * @param gcBefore for the {@linkplain TableId#uniqueName unique name} of each table with rows, the time before which it may purge tombstones in all the ranges
-     * @param salvages whether the store runs the steps of a {@link Recovery}, which implies format 2
      * @param tables the state of each table with rows; empty unless the store salvages
      */
     record RepairState(
-            long nowSeconds,
-            long topologyEpoch,
-            SortedMap<String, Long> gcBefore,
-            boolean salvages,
-            List<Recovery.TableState> tables) {
+            long nowSeconds, long topologyEpoch, SortedMap<String, Long> gcBefore, List<Recovery.TableState> tables) {
         /** The state of a store that has no tombstones. */
-        public static final RepairState WITHOUT_ROWS = new RepairState(0, 0, Collections.emptySortedMap());
-
-        public RepairState(long nowSeconds, long topologyEpoch, SortedMap<String, Long> gcBefore) {
-            this(nowSeconds, topologyEpoch, gcBefore, /* salvages= */ false, List.of());
-        }
+        public static final RepairState WITHOUT_ROWS = new RepairState(0, 0, Collections.emptySortedMap(), List.of());
     }
 
     /**
@@ -177,18 +168,6 @@ public interface Maintenance {
 
     /** Runs a step of the recovery from corrupt files. Replies once its changes are durable. */
     record Recover(Recovery step, ActorRef<? super Result> replyTo) implements Command {}
-
-    /** The name under which format 1 has the {@link Phase} of a {@code RepairMessage.Refetch}. */
-    interface Refetch {
-        enum Phase {
-            FIND,
-            BEGIN,
-            END
-        }
-    }
-
-    /** A table in a {@code RepairMessage.Refetch} of format 1. */
-    record CorruptTable(TableId id, long refetchId) {}
 
     /** Requests the token that splits the keys of a range in half, as the token for a bootstrapping node. */
     record GetSplitToken(TokenRange range, ActorRef<? super SplitToken> replyTo) implements Command {}

@@ -5,7 +5,7 @@ import io.ringsim.ring.TokenRange;
 import java.util.List;
 
 /**
- * A step by which a repair recovers a replica from corrupt files. Each step can be repeated. Requires format 2.
+ * A step by which a repair recovers a replica from corrupt files. Each step can be repeated.
  *
  * <p>A store <em>salvages</em> a corrupt SSTable: it keeps the readable partitions, and records the tokens of the others
  * as <em>incomplete</em>. It takes part in no read or Paxos round of those tokens until a repair has <em>filled</em> them.

@@ -222,7 +222,7 @@ class IncarnationsTest {
     void aDelayedWriteDoesNotReachATruncatedTable() {
         truncate(ORDERS);
         send(N1, N3, new StorageMessage.Mutate(1, write(ORDERS)));
-        send(N1, N3, new StorageMessage.CounterMutation(2, write(ORDERS), ConsistencyLevel.ONE));
+        send(N1, N3, new StorageMessage.CounterMutation(2, write(ORDERS), ConsistencyLevel.ONE, List.of()));
 
         assertThat(rows("n3", ORDERS)).isZero();
     }

@@ -121,7 +121,8 @@ class PartitionRoundTest {
         assertThat(continuesAfter(tombstones, 499)).isFalse();
         assertThat(continuesAfter(new Rejection.ReadTooLarge(500, SIZE_LIMIT, 1, last), 0))
                 .isFalse();
-        assertThat(continuesAfter(new Rejection.ReadTooLarge(0, SIZE_LIMIT), 0)).isFalse();
+        assertThat(continuesAfter(new Rejection.ReadTooLarge(0, SIZE_LIMIT, 0, Optional.empty()), 0))
+                .isFalse();
     }
 
     @Test

@@ -57,16 +57,6 @@ public sealed interface Rejection {
      * @param last the clustering up to which the replica can serve the read, in reading order; empty if it is unknown
      */
     record ReadTooLarge(int rows, long limit, int tombstones, Optional<Bytes> last) implements Rejection {
-        /**
-         * Creates the rejection of a replica that does not report where it stopped.
-         *
-         * @param rows the number of live rows that reached the limit
-         * @param limit the limit in bytes
-         */
-        public ReadTooLarge(int rows, long limit) {
-            this(rows, limit, /* tombstones= */ 0, Optional.empty());
-        }
-
         @Override
         public String toString() {
             return "READ_SIZE: the read exceeds " + limit + " bytes after " + rows

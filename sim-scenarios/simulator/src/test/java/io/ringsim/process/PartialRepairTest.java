@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Repairs a keyspace in which one table is corrupt on two of three replicas, which do not salvage it, as in a ring of format 1. */
+/** Repairs a keyspace in which one table is corrupt on two of three replicas, which do not salvage it. */
 @Tag("full")
 class PartialRepairTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");

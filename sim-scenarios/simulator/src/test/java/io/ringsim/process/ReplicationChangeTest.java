@@ -4,13 +4,9 @@ import static io.ringsim.client.ConsistencyLevel.ALL;
 import static io.ringsim.client.ConsistencyLevel.ONE;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.ReplicationChange;
-import io.ringsim.metadata.RingFormat;
-import io.ringsim.node.Node;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Operation;
@@ -159,22 +155,6 @@ class ReplicationChangeTest {
         ring.runFor(Duration.ofMinutes(1));
 
         assertThat(factorOn("n1")).isEqualTo(3);
-    }
-
-    @Test
-    void aRingThatCanStillBeRolledBackRefusesAChange() {
-        create(2);
-        stop("n3");
-        var oldFormat = new RingFormat(RingFormat.FIRST, List.of());
-        ring.node("n1")
-                .process()
-                .tell(new Node.AskMetadata(new MetadataRequest.ChangeTopology(
-                        (entry, voter) -> entry.with(oldFormat), ring.system().ignoreRef())));
-        ring.runFor(Duration.ofSeconds(10));
-
-        assertThatThrownBy(() -> cql.define("ALTER " + replication(3)))
-                .hasStackTraceContaining("Upgrade all hosts first");
-        assertThat(pendingOn("n1")).isEmpty();
     }
 
     @Test

@@ -27,8 +27,8 @@ import org.immutables.value.Value;
  *     Cassandra does not ensure (default true)
  * @param purgesAfterRepair whether a replicated table purges a tombstone only after a repair with all replicas, instead
  *     of after {@code gc_grace_seconds} alone, as Cassandra does (default true)
- * @param salvagesCorruptTables whether a table replaces a corrupt SSTable with its readable partitions, once the ring has
- *     agreed on format 2; otherwise it stays quarantined (default true)
+ * @param salvagesCorruptTables whether a table replaces a corrupt SSTable with its readable partitions;
+ *     otherwise it stays quarantined (default true)
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */

@@ -143,6 +143,7 @@ public final class StorageEngine implements Closeable {
                     writing,
                     settings.limits());
             var tables = Tables.open(context, schema);
+            context.salvage().start(tables.all());
             beforeReplay.accept(tables);
 
             var report =

@@ -4,11 +4,9 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.metadata.ClusterMetadata;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
-import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
@@ -149,13 +147,6 @@ public final class Tables {
 
     public SalvageContext salvage() {
         return context.salvage();
-    }
-
-    /** Lets the tables salvage corrupt SSTables if a durable node record has format 2, which no earlier release opens. */
-    public void maybeAllowSalvage(NodeRecord saved) {
-        if (saved.metadata().format() > RingFormat.FIRST) {
-            context.salvage().allow(all());
-        }
     }
 
     /** Verifies the SSTables of a keyspace and of the Paxos state, and salvages the corrupt ones. */

@@ -34,11 +34,13 @@ import java.util.TreeMap;
  * next GENERATION
  * GENERATION              one line for each live SSTable
  * old COPY                one line for each SSTable with ranges that are set aside: its {@link OldCopy}, in hexadecimal
- * refetch ID INCOMPLETE   the id of the latest loss, if there was one, and whether any range is incomplete
- * incomplete RANGES       the {@link IncompleteRanges}, in hexadecimal. Format 1 lacks the line, and means all ranges
+ * incomplete RANGES       the {@link IncompleteRanges}, in hexadecimal, if the table has ever lost data
  * repairs TIMES           the {@link RepairTimes}, in hexadecimal, if the table records repairs
  * crc CHECKSUM            the CRC32C of all preceding lines, in hexadecimal
  * </pre>
+ *
+ * <p>Formats 1 and 2 have the line {@code refetch ID INCOMPLETE}, with the id of the latest loss. If it says {@code true}
+ * and no line {@code incomplete} follows, the table is incomplete everywhere.
  *
  * <p>A later release can add fields. The parser ignores extra words at the end of a line, and unknown lines that follow
  * the {@code next} line and start with a letter. The ignored fields are lost when the manifest is rewritten.
@@ -218,10 +220,6 @@ record Manifest(
             body.append("old ").append(serialized).append('\n');
         }
         if (incomplete.lossId() != 0) {
-            body.append("refetch " + incomplete.lossId() + " "
-                    + !incomplete.ranges().isEmpty() + "\n");
-        }
-        if (!incomplete.ranges().isEmpty()) {
             body.append("incomplete " + HexFormat.of().formatHex(CODEC.write(incomplete)) + "\n");
         }
         if (!repairTimes.spans().isEmpty()) {

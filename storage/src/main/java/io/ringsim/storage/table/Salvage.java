@@ -37,7 +37,7 @@ public final class Salvage {
     }
 
     /** Replaces a lost manifest at once, so that a starting store can replay its commit log, and starts the rest. */
-    void onAllowed() {
+    void onStoreOpened() {
         try {
             replaceLostManifest();
         } catch (IOException failure) {
@@ -48,9 +48,9 @@ public final class Salvage {
         }
     }
 
-    /** Salvages the table in the background, if that is allowed, until it succeeds. */
+    /** Salvages the table in the background, if the store salvages, until it succeeds. */
     void maybeStart() {
-        if (context.salvage().isAllowed()) {
+        if (context.salvage().hasStarted()) {
             startAfter(Duration.ZERO);
         }
     }
@@ -69,14 +69,14 @@ public final class Salvage {
         startAfter(RETRY_DELAY);
     }
 
-    /** Verifies all SSTables, and salvages the corrupt ones. Completes with 0. */
+    /** Verifies all SSTables, and salvages the corrupt ones, if the store salvages. Completes with 0. */
     public void scrub(Io.Outcome<? super Long> outcome) {
-        context.io().run(Io.TaskQueue.COMPACTION, () -> run(any -> true), outcome);
+        context.io().run(Io.TaskQueue.COMPACTION, () -> context.salvage().isEnabled() ? run(any -> true) : 0L, outcome);
     }
 
-    /** Verifies one SSTable in the background, and salvages it if it is corrupt. Does nothing unless that is allowed. */
+    /** Verifies one SSTable in the background, and salvages it if it is corrupt. Does nothing unless the store salvages. */
     public void maybeVerify(SSTableId sstable) {
-        if (context.salvage().isAllowed()) {
+        if (context.salvage().hasStarted()) {
             context.io()
                     .run(Io.TaskQueue.COMPACTION, () -> run(sstable::equals), Io.Outcome.of(any -> {}, this::retry));
         }

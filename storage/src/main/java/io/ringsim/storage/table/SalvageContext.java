@@ -17,30 +17,30 @@ public final class SalvageContext {
     private final AtomicLong hintLosses = new AtomicLong();
     private volatile @Nullable Collection<TableStore> tables;
 
-    /** Creates the context of a store that does not salvage yet, and never does unless it is enabled. */
+    /** Creates the context of a store, which salvages nothing before {@link #start}, and never unless it is enabled. */
     public SalvageContext(boolean isEnabled) {
         this.isEnabled = isEnabled;
     }
 
-    /** Returns whether the store salvages corrupt SSTables, at the latest when its ring has agreed on format 2. */
-    boolean isEnabled() {
+    /** Returns whether the store salvages corrupt SSTables. Otherwise their tables stay quarantined. */
+    public boolean isEnabled() {
         return isEnabled;
     }
 
-    /** Returns whether the store salvages corrupt SSTables now. */
-    public boolean isAllowed() {
+    /** Returns whether a salvage can run: it is enabled, and all tables are open. */
+    boolean hasStarted() {
         return tables != null;
     }
 
     /**
-     * Starts to salvage, if that is enabled. Call this once no host can return to a release of format 1. Blocks on the disk.
+     * Starts to salvage, if that is enabled. Call this once, when all tables are open. Blocks on the disk.
      *
      * @param allTables a live view of the store's tables
      */
-    public void allow(Collection<TableStore> allTables) {
-        if (isEnabled && tables == null) {
+    public void start(Collection<TableStore> allTables) {
+        if (isEnabled) {
             tables = allTables;
-            allTables.forEach(table -> table.salvage().onAllowed());
+            allTables.forEach(table -> table.salvage().onStoreOpened());
         }
     }
 

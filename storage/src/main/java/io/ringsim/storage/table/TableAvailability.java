@@ -23,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * A {@link Salvage} ends the quarantine; the table then rejects only the reads of its {@link IncompleteRanges}. Thread-safe.
  */
 public final class TableAvailability {
-    private static final String AWAITS_UPGRADE =
-            "the ring has not agreed on format 2, so a host may still return to a release that cannot recover the table: upgrade all hosts, or replace the node";
     private static final Logger LOG = LoggerFactory.getLogger(TableAvailability.class);
 
     /** The incomplete ranges that repairs may read, as long as the table loses no more data. */
@@ -104,9 +102,7 @@ public final class TableAvailability {
                 mark.directory(),
                 "table " + table + " lacks data in " + Amounts.count(ranges.size(), "token range")
                         + ", because of a corrupt or missing file, or a removal while the node was down",
-                salvage.isAllowed()
-                        ? "run ringsim admin repair, or a cleanup for ranges that the node no longer owns"
-                        : AWAITS_UPGRADE);
+                "run ringsim admin repair, or a cleanup for ranges that the node no longer owns");
     }
 
     List<TokenRange> admitted(IncompleteRanges incomplete) {
@@ -159,11 +155,9 @@ public final class TableAvailability {
     }
 
     private String describe(CorruptFileException corrupt) {
-        if (!salvage.isEnabled()) {
-            return String.valueOf(corrupt.getMessage());
-        }
-        return corrupt.finding() + "; "
-                + (salvage.isAllowed() ? "the node is salvaging its readable partitions" : AWAITS_UPGRADE);
+        return salvage.isEnabled()
+                ? corrupt.finding() + "; the node is salvaging its readable partitions"
+                : String.valueOf(corrupt.getMessage());
     }
 
     /** Throws {@link TableQuarantinedException} if a file of the table is corrupt. */

@@ -32,11 +32,6 @@ class SalvageTest extends TableWorld {
         begin();
     }
 
-    private void agreeOnFormat2() {
-        engine.tables().salvage().allow(engine.tables().all());
-        world.settle();
-    }
-
     /** Writes keys 0 to 9 to the first SSTable, and 10 to 19 to the second. */
     private void writeTwoSSTables() {
         write(0, 10, 1);
@@ -46,7 +41,6 @@ class SalvageTest extends TableWorld {
     }
 
     private void loseFirstSSTable() throws IOException {
-        agreeOnFormat2();
         disk.flip(DIRECTORY + "rs-1-big-Data.db", 100, 3);
         settled(orders.salvage()::scrub);
     }
@@ -110,7 +104,6 @@ class SalvageTest extends TableWorld {
         assertThatThrownBy(this::endFill).hasMessageContaining("lacks data");
 
         beginFill(ALL, List.of());
-        agreeOnFormat2();
         disk.flip(orders.liveSSTables().get(0).toString(), 100, 3);
         settled(orders.salvage()::scrub);
 
@@ -155,18 +148,12 @@ class SalvageTest extends TableWorld {
 
     @ParameterizedTest
     @ValueSource(strings = {"Index.db", "Summary.db", "Statistics.db", "TOC.txt"})
-    void aTableStaysQuarantinedUntilFormat2AndThenHasItsLoggedWrites(String component) throws IOException {
+    void aTableThatOpensCorruptIsSalvagedAndHasItsLoggedWrites(String component) throws IOException {
         writeTwoSSTables();
         write(20, 25, 1);
         disk.flip(DIRECTORY + "rs-1-big-" + component, 2, 3);
         restart();
-        world.pass(Duration.ofMinutes(2));
-        assertThatThrownBy(() -> read(15))
-                .hasMessageContaining("is quarantined")
-                .hasMessageContaining("upgrade all hosts");
-        assertThat(files()).contains("rs-1-big-Data.db");
-
-        agreeOnFormat2();
+        world.settle();
 
         assertThat(incomplete()).isEmpty();
         assertThat(indexed("v1")).hasSize(25);
@@ -188,8 +175,7 @@ class SalvageTest extends TableWorld {
         }
         world.forget();
         begin();
-        restart(); // in format 1
-        agreeOnFormat2();
+        world.settle();
         restart();
 
         assertThat(incomplete()).containsExactly(RING);
@@ -199,7 +185,6 @@ class SalvageTest extends TableWorld {
     @Test
     void aSalvageThatFindsTheDiskFullIsRepeated() throws IOException {
         writeTwoSSTables();
-        agreeOnFormat2();
         disk.flip(DIRECTORY + "rs-1-big-Data.db", 100, 3);
         assertThatThrownBy(() -> read(3)).hasMessageContaining("rs-1-big-Data.db");
         disk.faults().noSpaceAbove(disk.usedBytes());
@@ -226,7 +211,6 @@ class SalvageTest extends TableWorld {
     @Test
     void lostHintsAreCountedAndLostVotesMakeTheirKeysIncomplete() throws IOException {
         engine.tables().create(List.of(LocalStore.HINTS, LocalStore.PAXOS));
-        agreeOnFormat2();
         for (var local : List.of(LocalStore.HINTS, LocalStore.PAXOS)) {
             var table = engine.table(local.id());
             write(local.id(), partition(local.equals(LocalStore.PAXOS) ? 7 : 8, 1));

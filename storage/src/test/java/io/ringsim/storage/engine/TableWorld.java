@@ -68,8 +68,13 @@ abstract class TableWorld {
                 List.of(ORDERS, ITEMS),
                 EngineSettings.simulated()
                         .withSync(SyncMode.batch())
+                        .withSalvagesCorruptTables(salvages())
                         .withCompaction(new CompactionSettings(SizeTiered.defaults(), compactsAutomatically(), 0)),
                 SSTableWriter.Options.DEFAULT);
+    }
+
+    boolean salvages() {
+        return true;
     }
 
     boolean compactsAutomatically() {

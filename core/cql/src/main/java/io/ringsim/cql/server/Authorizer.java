@@ -94,7 +94,7 @@ final class Authorizer {
      * Restricts a SELECT on {@code system_traces} to the user's own traces, unless the user may read the whole table.
      * Returns any other statement unchanged.
      *
-     * <p>A trace has no owner if its coordinator requires no login or runs an earlier release. The client may fetch it
+     * <p>A trace has no owner if its coordinator requires no login. The client may fetch it
      * from this node, so a query that names its session id finds it, but a scan does not.
      */
     Prepared restrictRows(Login login, Statement statement, Prepared prepared) {

@@ -23,10 +23,9 @@ public final class Kinds {
         return kinds;
     }
 
-    /** Returns the {@link WireName} of a class, or its simple name if it has none. */
+    /** Returns the name under which a subtype is written to peers and to disk. */
     public static String nameOf(Class<?> type) {
-        var wireName = type.getAnnotation(WireName.class);
-        return wireName == null ? type.getSimpleName() : wireName.value();
+        return type.getSimpleName();
     }
 
     private void add(Class<?> type) {

@@ -106,7 +106,7 @@ final class MetadataRequestHandler {
                 .isPresent();
         proposer.enqueue(new Task(
                 hasNoEffect ? Kind.CONFIRM : Kind.CHANGE,
-                entry -> isBasedOn(request, entry) && !needsNewerFormat(request, entry) ? apply(request, entry) : entry,
+                entry -> isBasedOn(request, entry) ? apply(request, entry) : entry,
                 (entry, isChanged) -> onSchemaChangeEnded(request, entry, isChanged),
                 request.replyTo()::tell));
     }
@@ -118,11 +118,6 @@ final class MetadataRequestHandler {
                 : entry.with(schema);
     }
 
-    private boolean needsNewerFormat(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
-        return entry.format().agreed() < ReplicationChange.FORMAT
-                && !apply(request, entry).topology().replicationChanges().isEmpty();
-    }
-
     private static boolean isBasedOn(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
         return request.from().stream().allMatch(entry.schema()::equals);
     }
@@ -131,11 +126,6 @@ final class MetadataRequestHandler {
         var replyTo = request.replyTo();
         if (isChanged) {
             publish(entry, replyTo);
-        } else if (isBasedOn(request, entry) && needsNewerFormat(request, entry)) {
-            replyTo.tell(
-                    new SchemaOutcome.Refused(
-                            "The replication of a keyspace with tables cannot change during an"
-                                    + " upgrade, because hosts of the earlier release would not stream its data. Upgrade all hosts first"));
         } else if (isBasedOn(request, entry)) {
             replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
         } else {

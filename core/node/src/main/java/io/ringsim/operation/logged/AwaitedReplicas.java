@@ -41,12 +41,7 @@ record AwaitedReplicas(Request request, RingKnowledge knowledge, Predicate<NodeI
                 }
             }
         }
-        return refusal(awaited, Refusal.Kind.NO_SOURCE, "may have the only copies of writes to the ranges of ");
-    }
-
-    /** Returns why a removal has to wait for nodes of format 1, which would serve its ranges without their data. */
-    Optional<Refusal> receivers() {
-        return refusal(downReceivers(), Refusal.Kind.NODE_DOWN, "must fetch ranges of ");
+        return refusal(awaited);
     }
 
     /** Returns the nodes that are down, and gain a range of the dead node that has another replica. */
@@ -77,14 +72,15 @@ record AwaitedReplicas(Request request, RingKnowledge knowledge, Predicate<NodeI
         return absent.size() >= quorum ? absent : List.of();
     }
 
-    private Optional<Refusal> refusal(SortedSet<NodeId> awaited, Refusal.Kind kind, String need) {
+    private Optional<Refusal> refusal(SortedSet<NodeId> awaited) {
         awaited.removeIf(this::isLost);
         if (awaited.isEmpty()) {
             return Optional.empty();
         }
-        var reason = awaited + " are down, and " + need + dead() + ". Start them. If they are lost too, force the "
+        var reason = awaited + " are down, and may have the only copies of writes to the ranges of " + dead()
+                + ". Start them. If they are lost too, force the "
                 + (request instanceof Replace ? "replacement" : "removal") + ", and repair the ranges that it reports";
-        return Optional.of(new Refusal(kind, reason, List.copyOf(awaited)));
+        return Optional.of(new Refusal(Refusal.Kind.NO_SOURCE, reason, List.copyOf(awaited)));
     }
 
     private boolean isLost(NodeId node) {

@@ -2,7 +2,6 @@ package io.ringsim.operation.logged;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Failure;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +34,7 @@ import java.util.stream.Stream;
  * for which the plan had a source. Once it is forced, it streams what it can, and reports the rest.
  *
  * <p>A new replica that is down does not delay the removal. The last entry names it, so that it serves the gained ranges
- * only after a repair. A node of format 1 cannot do that, so its ring waits for such a replica.
+ * only after a repair.
  */
 final class LoggedRemoval implements RemoveNodeSteps.Protocol {
     /** How long a replica that is needed may be down. A replica that restarts in time fetches its ranges again. */
@@ -50,8 +48,6 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
     private final NodeId self;
     private final RemoveNode request;
 
-    /** Whether the ring has agreed on a format in which a replica can record that it lacks ranges. */
-    private final boolean recordsIncomplete;
     /** The new replicas without which the removal has continued, because they were down. */
     private final SortedSet<NodeId> skipped = new TreeSet<>();
 
@@ -66,8 +62,6 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         this.change = change;
         this.steps = steps;
         this.self = operation.node();
-        this.recordsIncomplete = operation.settings().quorumSources()
-                && operation.record().metadata().format() > RingFormat.FIRST;
         this.request = request;
     }
 
@@ -76,18 +70,16 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
     public Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         return awaitingReplicas(
                 knowledge,
-                AwaitedReplicas::sources,
                 Duration.ZERO,
                 ready -> removal.ifStillDead(ready, generation, dead -> recordStart(dead, generation, progress)));
     }
 
     /** Waits until no replica is missing, or until the removal is forced. Fails after the timeout. */
-    private Behavior<Command> awaitingReplicas(
-            RingKnowledge knowledge, Function<AwaitedReplicas, Optional<Refusal>> check, Duration waited, Next next) {
+    private Behavior<Command> awaitingReplicas(RingKnowledge knowledge, Duration waited, Next next) {
         if (!knowledge.view().knows(request.node())) {
             return removal.completeAsRemovedByPeer();
         }
-        var missing = change.planner().awaitedReplicas(knowledge, self).flatMap(check);
+        var missing = change.planner().awaitedReplicas(knowledge, self).flatMap(AwaitedReplicas::sources);
         if (isForced || missing.isEmpty()) {
             return next.apply(knowledge);
         }
@@ -97,9 +89,7 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         return waited.compareTo(REPLICA_TIMEOUT) >= 0
                 ? steps.fail(missing.get())
                 : steps.sleep(
-                        CHECK_INTERVAL,
-                        knowledge,
-                        later -> awaitingReplicas(later, check, waited.plus(CHECK_INTERVAL), next));
+                        CHECK_INTERVAL, knowledge, later -> awaitingReplicas(later, waited.plus(CHECK_INTERVAL), next));
     }
 
     private Behavior<Command> recordStart(RingKnowledge knowledge, int generation, RemovalProgress progress) {
@@ -122,13 +112,7 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
     private Behavior<Command> planning(
             RingKnowledge knowledge, RemovalProgress earlierProgress, List<Transfer> confirmedTransfers) {
         isReplicaDown = false;
-        return awaitingReplicas(
-                knowledge,
-                awaited -> recordsIncomplete
-                        ? awaited.sources()
-                        : awaited.sources().or(awaited::receivers),
-                Duration.ZERO,
-                ready -> plan(ready, earlierProgress, confirmedTransfers));
+        return awaitingReplicas(knowledge, Duration.ZERO, ready -> plan(ready, earlierProgress, confirmedTransfers));
     }
 
     private Behavior<Command> plan(
@@ -192,13 +176,8 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         if (down.isEmpty()) {
             return Behaviors.same();
         }
-        if (recordsIncomplete) {
-            skipped.addAll(down);
-            return removal.finishOrAwaitConfirmations(knowledge, generation, progress.without(down));
-        }
-        var reason = down + " must fetch ranges of " + request.node() + ", but stayed down. " + request.node()
-                + " stays REMOVING; start or remove " + down + ", and run the removal again";
-        return steps.fail(new Refusal(Refusal.Kind.NODE_DOWN, reason, down));
+        skipped.addAll(down);
+        return removal.finishOrAwaitConfirmations(knowledge, generation, progress.without(down));
     }
 
     @Override
@@ -208,7 +187,7 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         var unexpectedlyMissing = new ArrayList<>(progress.missing());
         unexpectedlyMissing.removeAll(movement.missing());
         var failedFetch = unexpectedlyMissing.stream()
-                .filter(data -> !recordsIncomplete || !skipped.contains(data.replica()))
+                .filter(data -> !skipped.contains(data.replica()))
                 .findFirst();
         if (failedFetch.isPresent() && !isForced) {
             var missing = failedFetch.get();
@@ -223,8 +202,7 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         Next announce = later -> removal.announceRemoved(later, generation, progress);
         var incomplete = new TreeSet<>(skipped);
         unexpectedlyMissing.forEach(data -> incomplete.add(data.replica()));
-        var named = recordsIncomplete ? List.copyOf(incomplete) : List.<NodeId>of();
-        return change.switching(knowledge, new LoggedChange.Round(planned, replan, announce, named));
+        return change.switching(knowledge, new LoggedChange.Round(planned, replan, announce, List.copyOf(incomplete)));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ringsim.operation.logged;
 
 import akka.actor.typed.Behavior;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.RingTopology.Departure;
 import io.ringsim.metadata.RingTopology.NodePlacement;
 import io.ringsim.operation.Join;
@@ -48,16 +47,10 @@ record UnstreamedChange(LoggedChange change, OperationContext operation, Steps s
                 next);
     }
 
-    /**
-     * Takes a single entry if the change displaces no replica, or if hosts of format 1 would take its switch for the end
-     * of its streams. Otherwise takes the three entries of every change.
-     */
+    /** Takes a single entry if the change displaces no replica, and otherwise the three entries of every change. */
     private Behavior<Command> run(RingKnowledge knowledge, Endpoint pending, Edit atOnce, Next revalidate, Next next) {
         var barrier = change.planner().barrier(knowledge.view().ring(), knowledge);
-        Edit edit =
-                (entry, self) -> barrier.groups().isEmpty() || entry.format().agreed() == RingFormat.FIRST
-                        ? atOnce.apply(entry, self)
-                        : entry;
+        Edit edit = (entry, self) -> barrier.groups().isEmpty() ? atOnce.apply(entry, self) : entry;
         Next start = later -> {
             if (later.topologyEpoch() != knowledge.topologyEpoch()) {
                 return revalidate.apply(later);

@@ -29,7 +29,6 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Recovery;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -211,17 +210,7 @@ public final class RepairSteps {
         var replica = failure.nodes().get(0);
         var corrupt = Participants.of(List.of(replica), knowledge, recordFailure);
         var scrub = new Call(replica, id -> new RepairMessage.Recover(id, new Recovery.Scrub(session.keyspace())));
-        // Only a replica that salvages can read the request.
-        Steps.Next maybeScrub = later -> corrupt.states().values().stream().allMatch(Maintenance.RepairState::salvages)
-                ? requests.send(later, corrupt, List.of(scrub), repeat)
-                : recordFailure.apply(
-                        later,
-                        failure.withReason(failure.reason() + " (no table is salvaged before the ring has format 2)"));
-        return requests.fetchStates(
-                knowledge,
-                new RepairSession(session.keyspace(), session.ranges(), List.of(replica)),
-                corrupt,
-                maybeScrub);
+        return requests.send(knowledge, corrupt, List.of(scrub), repeat);
     }
 
     /** Ends the repair. The first failure decides the cause, because the later ones often follow from it. */

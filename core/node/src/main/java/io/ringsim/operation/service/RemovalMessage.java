@@ -2,7 +2,6 @@ package io.ringsim.operation.service;
 
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
-import io.ringsim.network.wire.WireName;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
@@ -68,7 +67,6 @@ sealed interface RemovalMessage extends WireMessage {
     }
 
     /** Acknowledges {@link ReplicationDone}, so that it is not sent again. */
-    @WireName("ReplicationNoted")
     record ReplicationAck(NodeId dead, int generation) implements RemovalMessage {
         @Override
         public long wireBytes() {
@@ -81,7 +79,7 @@ sealed interface RemovalMessage extends WireMessage {
         }
     }
 
-    /** Asks the coordinator of a removal, for which the sender waits, whether it is still at work. Needs format 2. */
+    /** Asks the coordinator of a removal, for which the sender waits, whether it is still at work. */
     record RemovalInquiry(NodeId dead, int generation) implements RemovalMessage {
         @Override
         public long wireBytes() {

@@ -4,7 +4,6 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
-import io.ringsim.network.wire.WireName;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.ring.KeyspaceRanges;
@@ -12,11 +11,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Maintenance;
-import io.ringsim.spi.Maintenance.CorruptTable;
 import io.ringsim.spi.Recovery;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -35,11 +31,10 @@ public sealed interface RepairMessage extends WireMessage {
     long id();
 
     /** A request from the repair coordinator to a replica. */
-    sealed interface Request extends RepairMessage
-            permits Validate, Sync, Fetch, Refetch, Recover, GetState, RecordRepair {}
+    sealed interface Request extends RepairMessage permits Validate, Sync, Fetch, Recover, GetState, RecordRepair {}
 
     /** A replica's response. {@link Trees} may be split over several messages. */
-    sealed interface Response extends RepairMessage permits Trees, Synced, CorruptTables, State, InProgress, Failure {}
+    sealed interface Response extends RepairMessage permits Trees, Synced, State, InProgress, Failure {}
 
     /**
      * Asks a replica to build Merkle trees for the ranges.
@@ -49,10 +44,6 @@ public sealed interface RepairMessage extends WireMessage {
      */
     record Validate(long id, KeyspaceRanges ranges, List<TableId> tables, SortedMap<String, Long> gcBefore)
             implements Request {
-        public Validate(long id, KeyspaceRanges ranges, List<TableId> tables) {
-            this(id, ranges, tables, Collections.emptySortedMap());
-        }
-
         @Override
         public long wireBytes() {
             return HEADER_BYTES
@@ -74,10 +65,6 @@ public sealed interface RepairMessage extends WireMessage {
     record Sync(long id, RepairOptions options, List<Transfer> transfers, List<TableId> tables) implements Request {
         public Sync {
             transfers = List.copyOf(transfers);
-        }
-
-        public Sync(long id, RepairOptions options, List<Transfer> transfers) {
-            this(id, options, transfers, List.of());
         }
 
         @Override
@@ -179,32 +166,6 @@ public sealed interface RepairMessage extends WireMessage {
         }
     }
 
-    /** The request by which a release of format 1 replaces a whole table. This release rejects it. */
-    record Refetch(long id, Maintenance.Refetch.Phase phase, Optional<CorruptTable> table) implements Request {
-        @Override
-        public long wireBytes() {
-            return HEADER_BYTES;
-        }
-
-        @Override
-        public String kind() {
-            return "SYNC_REQ";
-        }
-    }
-
-    /** The response of a release of format 1 to a {@link Refetch}, which this release never sends. */
-    record CorruptTables(long id, List<CorruptTable> tables) implements Response {
-        @Override
-        public long wireBytes() {
-            return HEADER_BYTES;
-        }
-
-        @Override
-        public String kind() {
-            return "SYNC_RSP";
-        }
-    }
-
     /** Asks a replica for its {@link Maintenance.RepairState}, before and after a session. Cassandra has no such verb. */
     record GetState(long id, KeyspaceRanges ranges) implements Request {
         @Override
@@ -258,12 +219,7 @@ public sealed interface RepairMessage extends WireMessage {
     }
 
     /** Reports that a request has failed, with the components of an {@link Operation.Failure}. */
-    @WireName("CouldNot") // the former name of this record, which is part of the wire format
     record Failure(long id, String reason, Operation.Cause cause, List<NodeId> nodes) implements Response {
-        public Failure(long id, String reason) {
-            this(id, reason, Operation.Cause.OTHER, List.of());
-        }
-
         static Failure of(long id, Operation.Failure failure) {
             return new Failure(id, failure.reason(), failure.cause(), failure.nodes());
         }

@@ -266,10 +266,6 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             var replyTo = spawnReplyForwarder((Maintenance.Validation outcome) -> new Hashed(requester, id, outcome));
             setup.store()
                     .tell(new Maintenance.Validate(validate.ranges(), validate.tables(), validate.gcBefore(), replyTo));
-        } else if (request instanceof RepairMessage.Refetch) {
-            var reason = "a corrupt table stays quarantined until all hosts are upgraded, or its node is replaced";
-            onStoreReplied(new StoreReplied(
-                    requester, RepairMessage.Failure.of(id, Failure.of(Cause.CORRUPT_REPLICA, reason, setup.node()))));
         } else if (request instanceof RepairMessage.Recover recover) {
             setup.store().tell(new Maintenance.Recover(recover.step(), spawnResponder(key)));
         } else if (request instanceof RepairMessage.GetState get) {
@@ -406,7 +402,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             case RepairMessage.State replica ->
                 completeRequest(response.id(), pending, new Operation.ReplicaState(replica.state()));
             case RepairMessage.Synced _ -> completeRequest(response.id(), pending, Operation.Synced.INSTANCE);
-            case RepairMessage.InProgress _, RepairMessage.CorruptTables _ ->
+            case RepairMessage.InProgress _ ->
                 timers.startSingleTimer(response.id(), new Resend(response.id(), RESEND_DELAY_MIN), RESEND_DELAY_MIN);
         }
     }

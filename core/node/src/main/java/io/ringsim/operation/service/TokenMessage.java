@@ -2,7 +2,6 @@ package io.ringsim.operation.service;
 
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
-import io.ringsim.network.wire.WireName;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 
@@ -14,7 +13,6 @@ sealed interface TokenMessage extends WireMessage {
     int HEADER_BYTES = 40;
 
     /** Requests the token that splits the member's keys in its primary range in half. */
-    @WireName("AskHalf")
     record TokenRequest(TokenRange range) implements TokenMessage {
         @Override
         public long wireBytes() {
@@ -27,7 +25,6 @@ sealed interface TokenMessage extends WireMessage {
         }
     }
 
-    @WireName("Half")
     record TokenResponse(Token token) implements TokenMessage {
         @Override
         public long wireBytes() {

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Amounts;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cancel;
 import io.ringsim.operation.Operation.Cause;
@@ -50,7 +49,7 @@ import java.util.Optional;
  * in the outcome.
  *
  * <p>If two nodes announce the same removal at the same time, one announcement prevails on all nodes. The other
- * coordinator then waits for that removal and ends with it. It learns of a failure by asking, which a ring of format 1 cannot.
+ * coordinator then waits for that removal and ends with it. It learns of a failure by asking.
  */
 public final class RemoveNodeSteps {
     /** Ensures that at least one gossip round completes before the outcome is reported. */
@@ -239,9 +238,7 @@ public final class RemoveNodeSteps {
     }
 
     private Behavior<Command> inquire(int generation, NodeId coordinator) {
-        if (operation.record().metadata().format() > RingFormat.FIRST) {
-            removals.tell(new Removals.Inquire(dead, generation, coordinator));
-        }
+        removals.tell(new Removals.Inquire(dead, generation, coordinator));
         steps.wakeAfter(INQUIRY_INTERVAL);
         return Behaviors.same();
     }
