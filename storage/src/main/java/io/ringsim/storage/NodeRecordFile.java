@@ -1,6 +1,6 @@
 package io.ringsim.storage;
 
-import io.ringsim.metadata.RingFormat;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Partitioner;
@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  * The file that persists a node's local state: generation, tokens, stage, peers and cluster metadata. The file is replaced
  * atomically.
  *
- * <p>It holds a magic number, the CRC32C of the rest, the {@linkplain RingFormat format of the ring}, and the record in {@link
+ * <p>It holds a magic number, the CRC32C of the rest, the {@link FormatVersion}, and the record in {@link
  * WireCodec} encoding. The format comes first, because an earlier release may be unable to decode the record.
  */
 public final class NodeRecordFile {
@@ -35,12 +35,13 @@ public final class NodeRecordFile {
 
     private static final WireCodec CODEC = new WireCodec(MAX_BYTES);
 
-    /** Thrown for the record of a node whose ring has agreed on a format that this release does not support. */
+    /** Thrown for a record that a release of a newer format has written. */
     public static final class NewerFormat extends IOException {
         private static final long serialVersionUID = 1;
 
         private NewerFormat(int format) {
-            super(RingFormat.refusalMessage(format, RingFormat.supported()));
+            super(NAME + " has format " + format + ", which is newer than format " + FormatVersion.current()
+                    + " of this release; run the release that wrote it, or a later one");
         }
     }
 
@@ -66,7 +67,7 @@ public final class NodeRecordFile {
             throw new CorruptFileException(NAME, HEAD_BYTES, "checksum mismatch", REMEDY);
         }
         int format = buffer.getInt();
-        if (format > RingFormat.supported()) {
+        if (format > FormatVersion.current()) {
             throw new NewerFormat(format);
         }
         return decode(Arrays.copyOfRange(buffer.array(), buffer.position(), buffer.limit()));
@@ -92,7 +93,7 @@ public final class NodeRecordFile {
         var body = CODEC.write(record);
         var bytes = ByteBuffer.allocate(HEAD_BYTES + Integer.BYTES + body.length);
         // The 0 reserves the place of the checksum, which is computed from the bytes that follow it.
-        bytes.putInt(MAGIC).putInt(0).putInt(record.metadata().format()).put(body);
+        bytes.putInt(MAGIC).putInt(0).putInt(FormatVersion.current()).put(body);
         bytes.putInt(Integer.BYTES, crc(bytes.duplicate().position(HEAD_BYTES)));
         Reserve.use(disk, () -> WholeFiles.replace(disk, NAME, bytes.array()));
     }

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * @param schema the keyspaces, tables, roles and permissions
  * @param voters the nodes that choose the next entry, sorted by name; never empty
  * @param topology the members and their tokens; the Cassandra profiles take them from gossip instead
- * @param format the format of messages and stored records that all members understand
+ * @param format the format of the release that proposed the entry
  */
 public record ClusterMetadata(
         LogHistory history, long epoch, Schema schema, List<Voter> voters, RingTopology topology, RingFormat format) {
@@ -54,7 +54,7 @@ public record ClusterMetadata(
                 schema,
                 Voter.choose(founders),
                 new RingTopology(/* epoch= */ 0, /* version= */ 0, members, List.of(), List.of()),
-                new RingFormat(RingFormat.supported(), List.of()));
+                RingFormat.CURRENT);
     }
 
     /** Returns the number of voters that must accept the next entry. */
@@ -88,7 +88,7 @@ public record ClusterMetadata(
                 schema.tagNewIncarnations(nextHistory.newest().hash()),
                 voters,
                 topology,
-                format);
+                RingFormat.CURRENT);
     }
 
     /** Returns a copy with another schema. A change of replication moves ranges, so it is a change of the topology too. */
@@ -108,10 +108,6 @@ public record ClusterMetadata(
         return changed.equals(topology)
                 ? this
                 : new ClusterMetadata(history, epoch, schema, voters, changed.withEpoch(epoch + 1), format);
-    }
-
-    public ClusterMetadata with(RingFormat changed) {
-        return new ClusterMetadata(history, epoch, schema, voters, topology, changed);
     }
 
     /** Returns whether each range of a keyspace certainly has only one replica, pending replicas included. */
@@ -190,7 +186,7 @@ public record ClusterMetadata(
                 schema,
                 List.of(survivor),
                 topology,
-                format);
+                RingFormat.CURRENT);
     }
 
     /** Describes in one line how this entry differs from an earlier one. */
@@ -207,9 +203,6 @@ public record ClusterMetadata(
         changes.addAll(topology.changesSince(earlier.topology));
         if (!voters.equals(earlier.voters)) {
             changes.add("voters " + voterNames());
-        }
-        if (!format.equals(earlier.format)) {
-            changes.add("the ring uses " + format);
         }
         return changes.isEmpty() ? "no change" : String.join("; ", changes);
     }

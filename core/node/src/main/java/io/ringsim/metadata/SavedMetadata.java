@@ -104,11 +104,6 @@ public record SavedMetadata(
         return committed.isPresent() ? committed.get().epoch() : -1;
     }
 
-    /** Returns the {@linkplain RingFormat format} that all members understand, as far as the node knows. */
-    public int format() {
-        return committed.map(entry -> entry.format().agreed()).orElse(RingFormat.FIRST);
-    }
-
     /** Returns the schema of the newest entry, or empty if there is none. */
     public Optional<Schema> schema() {
         return committed.map(ClusterMetadata::schema);

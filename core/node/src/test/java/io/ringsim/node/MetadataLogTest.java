@@ -2,9 +2,7 @@ package io.ringsim.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataRequest;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Cleanup;
@@ -84,16 +82,6 @@ class MetadataLogTest {
     }
 
     @Test
-    void aNodeThatLearnsAFormatThatItDoesNotSupportLeavesTheServiceAndKeepsItsEntry() {
-        try (var ring = ringOf(3)) {
-            commit(ring, new RingFormat(RingFormat.supported() + 1, List.of()), List.of("n3"));
-
-            assertThat(ring.state("n3").mode()).isEqualTo(Mode.DRAINED);
-            assertThat(ring.disk("n3").record().metadata().format()).isEqualTo(RingFormat.supported());
-        }
-    }
-
-    @Test
     void aChangeThatBreaksAnAssertionIsRefusedAndTheLogContinues() {
         try (var ring = ringOf(3)) {
             var base = ring.state("n1").record().metadata().committed().orElseThrow();
@@ -114,30 +102,6 @@ class MetadataLogTest {
             assertThat(voters(ring, "n1")).hasSize(3);
             assertThat(later).singleElement().isInstanceOf(Changed.class);
         }
-    }
-
-    @Test
-    void aNodeThatWasRolledBackWithdrawsItsHigherFormat() {
-        try (var ring = ringOf(3)) {
-            int own = RingFormat.supported();
-
-            commit(
-                    ring,
-                    new RingFormat(own, List.of(new RingFormat.Upgraded(id("n3"), own + 1))),
-                    List.of("n1", "n2", "n3"));
-
-            var entry = ring.disk("n1").record().metadata().committed().orElseThrow();
-            assertThat(entry.epoch()).isEqualTo(2);
-            assertThat(entry.format()).isEqualTo(new RingFormat(own, List.of()));
-        }
-    }
-
-    private static void commit(SmallRing ring, RingFormat format, List<String> nodes) {
-        var base = ring.state("n1").record().metadata().committed().orElseThrow();
-        var entry = base.with(format).next(base, 1, /* nowSeconds= */ 1);
-        nodes.forEach(node -> ring.network.send(
-                id("n1"), id(node), MetadataMessage.CHANNEL, new MetadataMessage.Commit(entry, false)));
-        ring.runFor(LONG);
     }
 
     @Test

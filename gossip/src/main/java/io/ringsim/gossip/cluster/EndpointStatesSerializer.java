@@ -16,9 +16,6 @@ import java.util.TreeMap;
 /**
  * Serializes {@link EndpointStates} as a {@link Form} in {@link WireCodec} encoding.
  * Equal states produce identical bytes, which Distributed Data relies on to detect differences between hosts.
- *
- * <p>If a release adds a field, its digests differ from those of the earlier release, so hosts exchange full states
- * until the upgrade ends.
  */
 final class EndpointStatesSerializer extends SerializerWithStringManifest {
     private static final int IDENTIFIER = 0x52_43_53; // "RCS"; Akka reserves 0 to 40

@@ -18,6 +18,7 @@ import akka.cluster.ddata.Replicator;
 import akka.cluster.ddata.ReplicatorSettings;
 import akka.event.Logging;
 import io.ringsim.gossip.cluster.Entry.Present;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,12 +78,12 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         PROBES_TIMED_OUT
     }
 
-    /** A key whose name includes the number of keys, so that hosts with different settings share no entries. */
+    /** A key whose name includes the format and the number of keys, so that hosts that differ in either share no entries. */
     private static final class StatesKey extends Key<EndpointStates> {
         private static final long serialVersionUID = 1;
 
         StatesKey(int index, int keyCount) {
-            super("ringsim-endpoints-" + index + "-of-" + keyCount);
+            super("ringsim-" + FormatVersion.current() + "-endpoints-" + index + "-of-" + keyCount);
         }
     }
 

@@ -19,7 +19,7 @@ import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.host.metrics.HostMetrics.Store;
-import io.ringsim.metadata.RingFormat;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.NodeId;
 import java.io.ByteArrayOutputStream;
@@ -158,15 +158,8 @@ final class PrometheusExporter {
                 "ring_nodes_up",
                 "Nodes in the ring that this host sees as up",
                 lines.stream().filter(LiveRing.Line::up).count());
-        addGauge(
-                "supported_format",
-                "The newest format of messages and records that this release supports",
-                RingFormat.supported());
-        ring.from()
-                .ifPresent(state -> addGauge(
-                        "ring_format",
-                        "The format that all members of the ring support",
-                        state.record().metadata().format()));
+        addGauge("supported_format", "The format of messages and files of this release", FormatVersion.current());
+        addGauge("ring_format", "The format of the ring, which all of its hosts run", FormatVersion.current());
         var loads = new TreeMap<NodeId, Long>();
         lines.forEach(line -> loads.put(line.node(), line.endpoint().load()));
         addGauges("node_load_bytes", "Bytes of live data that each node in the ring last reported", "node", loads);

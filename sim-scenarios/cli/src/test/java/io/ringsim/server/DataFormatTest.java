@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Starts hosts on the data directories of all format versions so far. If a change makes this test fail, keep reading the
- * old format. If an earlier release could not read the new files, also raise {@link DataFormat#VERSION}.
+ * Starts hosts on the data directories of all versions so far. If a change makes this test fail, keep reading the old
+ * format. See "Change a format" in CONTRIBUTING.md.
  *
  * <p>{@code -Dringsim.golden=write} creates the fixture of a new version. Never replace a fixture: deployed hosts have
  * such directories.
@@ -47,7 +47,7 @@ class DataFormatTest {
     private final int cqlPort = TestPorts.reserve();
 
     static IntStream versions() {
-        return IntStream.rangeClosed(1, DataFormat.VERSION);
+        return IntStream.rangeClosed(1, DataFormat.VERSION).filter(version -> version != 2); // format 2 wrote version 1
     }
 
     @Tag("full")
@@ -57,7 +57,6 @@ class DataFormatTest {
     void aHostServesTheDataDirectoryOfEveryVersion(int version) throws IOException {
         var fixture = StoredFixtures.DIRECTORY.resolve("version-" + version + ".zip");
         if (version == DataFormat.VERSION
-                && version > 1
                 && !Files.exists(fixture)
                 && System.getProperty("ringsim.golden", "").equals("write")) {
             writeFixture(fixture);
@@ -75,6 +74,7 @@ class DataFormatTest {
                     .containsExactly(5L);
             assertThat(session.execute("SELECT key FROM shop.orders")).hasSize(1);
         }
+        assertThat(folder.resolve("data").resolve(DataFormat.FILE)).content().isEqualTo(DataFormat.VERSION + "\n");
     }
 
     @ParameterizedTest

@@ -2,12 +2,12 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.datastax.oss.driver.api.core.CqlSession;
-import io.ringsim.metadata.RingFormat;
+import io.ringsim.host.disk.DataFormat;
+import io.ringsim.network.wire.FormatVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -16,58 +16,62 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades three {@code ringsim node} processes to a {@link NextRelease}, while a driver writes and reads at QUORUM. */
+/** Restarts three {@code ringsim node} processes one at a time, and then upgrades them to a {@link NextRelease}. */
 @Tag("processes")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each host needs its own loopback address")
 @ExtendWith(HostLogs.class)
 class RollingUpgradeTest {
-    private static final int FORMAT = RingFormat.supported();
+    private static final int FORMAT = FormatVersion.current();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     @Test
-    void noRequestFailsWhileHostsAreUpgradedOneAtATime() throws Exception {
+    void hostsOfOneFormatRollWithoutAFailedRequestAndTheNextFormatWaitsForAllToStop() throws Exception {
         var next = Optional.of(NextRelease.build(folder.resolve("next")));
-        var ring = new RingUnderClients(folder, release(Optional.empty()));
+        var ring = new RingUnderClients(folder, host -> {});
+        var first = ring.host(1);
 
         ring.run(session -> {
-            restart(ring, 1, next, FORMAT, session);
-            restart(ring, 1, Optional.empty(), FORMAT, session);
-            restart(ring, 2, next, FORMAT, session);
-            restart(ring, 3, next, FORMAT, session);
-            restart(ring, 1, next, FORMAT + 1, session);
+            ring.restart(2, host -> {}, session);
+            ring.restart(3, host -> {}, session);
+
+            restart(first, next);
+            awaitLog("h1", "runs format " + FORMAT + ", and this host format " + (FORMAT + 1), "stop all hosts");
+            assertThat(versionFileOf("h1")).hasContent(Integer.toString(FORMAT));
+            ring.restart(1, host -> host.useClasses(Optional.empty()), session);
         });
 
-        assertThatTheEarlierReleaseIsRefused(ring);
-    }
-
-    private static Consumer<TestHost> release(Optional<Path> classes) {
-        return host -> host.useClasses(classes);
-    }
-
-    private static void restart(
-            RingUnderClients ring, int host, Optional<Path> classes, int ringFormat, CqlSession session)
-            throws IOException {
-        ring.restart(host, release(classes), session);
-
-        assertThat(RingUnderClients.gauge(ring.host(host), "supported_format"))
-                .isEqualTo(classes.isPresent() ? FORMAT + 1 : FORMAT);
-        ring.awaitFormat(ringFormat);
-    }
-
-    private void assertThatTheEarlierReleaseIsRefused(RingUnderClients ring) throws IOException {
-        var refusal = RingFormat.refusalMessage(FORMAT + 1, FORMAT);
-        ring.start(4, release(Optional.empty()));
+        assertThat(ring.host(3).terminate()).isZero();
+        restart(first, next);
+        restart(ring.host(2), next);
         Wait.untilAsserted(
-                "a new host reports that it is too old",
-                () -> assertThat(folder.resolve("h4.log")).content().contains("this host cannot join", refusal));
+                "both hosts are migrated without the third",
+                () -> assertThat(List.of("h1", "h2"))
+                        .allSatisfy(name -> assertThat(versionFileOf(name)).hasContent(Integer.toString(FORMAT + 1))));
+        ring.host(3).startCommand();
+        awaitLog("h3", "runs format " + (FORMAT + 1) + ", and this host format " + FORMAT, "stop all hosts");
+        restart(ring.host(3), next);
+        TestHost.awaitUp(List.of(first, ring.host(2), ring.host(3)), 3);
 
-        var member = ring.host(1);
-        assertThat(member.terminate()).isZero();
-        member.useClasses(Optional.empty());
-        member.startCommand();
-        assertThat(member.awaitEnd().code()).isEqualTo(5);
-        assertThat(folder.resolve("h1.log")).content().contains(refusal + ". Nothing was changed");
+        restart(first, Optional.empty());
+        assertThat(first.awaitEnd().code()).isEqualTo(5);
+        awaitLog("h1", "has data format version " + (FORMAT + 1), "Nothing was changed");
+    }
+
+    private static void restart(TestHost host, Optional<Path> classes) throws IOException {
+        assertThat(host.terminate()).isZero();
+        host.useClasses(classes);
+        host.startCommand();
+    }
+
+    private Path versionFileOf(String host) {
+        return folder.resolve(host).resolve(DataFormat.FILE);
+    }
+
+    private void awaitLog(String host, String... texts) {
+        Wait.untilAsserted(
+                host + " logs " + texts[0],
+                () -> assertThat(folder.resolve(host + ".log")).content().contains(texts));
     }
 }

@@ -2,7 +2,6 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.metadata.RingFormat;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,9 +40,9 @@ class UpgradeFromReleaseTest {
             ring.host(1).operate("repair?node=h1-1");
             ring.host(4).operate("repair?node=h4-1");
             ring.restart(3, current, session);
-            ring.awaitFormat(RingFormat.FIRST);
+            ring.awaitFormat(1);
             ring.restart(1, current, session);
-            ring.awaitFormat(RingFormat.supported());
+            ring.awaitFormat(io.ringsim.host.disk.DataFormat.VERSION);
         });
     }
 }

@@ -195,7 +195,6 @@ final class HostActor extends AbstractBehavior<Command> {
         this.directories = new DirectoryKeeper(
                 settings.directorySettings(), disks, system, LoggerFactory.getLogger(RingHost.class));
         directories.syncCommitLogs();
-        directories.forgetIfAccepted();
         this.startup = new NodeStartup(settings, disks, system);
         // The connections to other hosts, and the nodes that use them.
         this.layer = ClusterLayer.create(
@@ -239,6 +238,9 @@ final class HostActor extends AbstractBehavior<Command> {
         this.operations = new NodeOperations(host);
 
         // A host that is the whole ring has no other hosts to wait for.
+        if (isWholeRing || !directories.hasEarlierFormat()) {
+            directories.adopt();
+        }
         context.getSelf()
                 .tell(
                         isWholeRing
@@ -336,7 +338,7 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
-    /** Spawns the formation actor. Retries while the previous host of this actor system still uses the name. */
+    /** Spawns the formation actor. Retries while its predecessor in this actor system still uses the name. */
     private Behavior<Command> onStartFormation() throws IOException {
         var self = getContext().getSelf();
         try {
@@ -346,6 +348,7 @@ final class HostActor extends AbstractBehavior<Command> {
                     foundingNodes.formationSettings(
                             supervisor.isPresent(),
                             Exposure.isExposed(getContext().getSystem(), settings)),
+                    directories.hasEarlierFormat() ? Optional.of(directories::adopt) : Optional.empty(),
                     layer.hosts(),
                     getContext().messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new),
                     watcher -> self.tell(new Watch(watcher))));
@@ -369,13 +372,16 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     /** Handles a report of the formation actor. A waiting host starts its nodes once it has joined the ring. */
-    private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
+    private Behavior<Command> onFormation(ClusterFormation.Progress progress) throws IOException {
         if (progress instanceof ClusterFormation.Refused refused) {
             supervisor.orElseThrow().tell(new HostSupervisor.Refused(refused.message()));
             publishNodeChanges();
         } else if (progress instanceof ClusterFormation.Rejoin) {
             supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
             publishNodeChanges();
+        } else if (progress instanceof ClusterFormation.Migrated) {
+            formation = Optional.empty();
+            return onStartFormation();
         } else if (phase == Phase.WAITING) {
             if (progress instanceof ClusterFormation.Waiting waiting) {
                 startup.nodes().forEach(node -> nodes.setProblem(node, Optional.of(waiting.reason())));
@@ -530,7 +536,7 @@ final class HostActor extends AbstractBehavior<Command> {
     /** Notifies the supervisor and the formation, and replies to the callers whose nodes have started or cannot start. */
     private void publishNodeChanges() {
         supervisor.ifPresent(parent -> parent.tell(new HostSupervisor.ViewChanged(nodes.view(phase))));
-        formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView(), nodes.ringFormat())));
+        formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView())));
         replies.replyToStartWaiters(this::startOutcome);
     }
 

@@ -3,7 +3,6 @@ package io.ringsim.host;
 import akka.actor.typed.ActorRef;
 import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.host.topology.HostJoin;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -174,14 +173,6 @@ final class HostedNodes {
                 .filter(state -> COORDINATING_MODES.contains(state.mode()))
                 .map(state -> state.knowledge().view())
                 .findFirst();
-    }
-
-    /** Returns the highest agreed format that a running node knows. */
-    int ringFormat() {
-        return states.values().stream()
-                .mapToInt(state -> state.record().metadata().format())
-                .max()
-                .orElse(RingFormat.FIRST);
     }
 
     HostView view(RingHost.Phase phase) {

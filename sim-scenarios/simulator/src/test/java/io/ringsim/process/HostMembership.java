@@ -79,6 +79,7 @@ final class HostMembership {
                     context.getSystem(),
                     disk,
                     settingsOf(node),
+                    /* migration= */ Optional.empty(),
                     layer.hosts(),
                     context.messageAdapter(ClusterFormation.Progress.class, Progressed::new),
                     watcher -> context.getSelf().tell(new Watch(watcher)));

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import io.ringsim.metadata.RingFormat;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import java.io.IOException;
@@ -24,35 +24,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the messages and stored records with the golden file of each {@linkplain RingFormat format}. A file has the layout
- * of every type, and the bytes of a sample of every record.
+ * Compares the messages and stored records with the golden file of each {@linkplain FormatVersion format}. A file has the
+ * layout of every type, and the bytes of a sample of every record. The current format must equal its file. Of an earlier
+ * one, the code must still read the stored types and the greeting.
  *
- * <p>{@code -Dringsim.golden=write} creates the file of the newest format if it is missing, and if the code is compatible with
- * all earlier files. It never changes a file. See "Change a format" in CONTRIBUTING.md.
+ * <p>{@code -Dringsim.golden=write} writes the file of the current format, unless that is released. See "Change a format" in
+ * CONTRIBUTING.md.
  */
 @Tag("full")
 class FormatsTest {
-    /** Each class that uses the codec, with the types that it writes, other than messages between nodes. */
-    private static final Map<String, List<String>> CODEC_USERS = new TreeMap<>(Map.ofEntries(
-            Map.entry("EndpointStatesSerializer", List.of("gossip.cluster.EndpointStatesSerializer$Form")),
-            Map.entry("GreetingSerializer", List.of("host.cluster.HostGreeting")),
-            Map.entry("HostNetwork", List.of()),
-            Map.entry("KeyRequests", List.of("data.Mutation")),
-            Map.entry("Manifest", List.of("spi.Snapshots$OldCopy", "storage.table.IncompleteRanges")),
-            Map.entry("NodeRecordFile", List.of("spi.NodeRecord")),
-            Map.entry("PacketCodec", List.of()),
-            Map.entry("PaxosTask", List.of("coordinator.PaxosTask$Stored")),
-            Map.entry("PeerTable", List.of("data.Mutation", "coordinator.BatchlogEntry$Batch")),
-            Map.entry("Port", List.of()),
-            Map.entry("ResultStore", List.of()), // reads only what the same build has written
-            Map.entry("PreparedSchemaStatement", List.of()), // only measures the schema
-            Map.entry("SnapshotFiles", List.of("spi.Snapshots$Manifest")),
-            Map.entry("SweepSerializer", List.of("sweep.cluster.SweepSerializer$Any"))));
+    /** The newest format that users run. */
+    private static final int RELEASED = 2;
 
+    /** Each class that stores data with the codec or sends it to any release, with the types that it writes. */
+    private static final Map<String, List<String>> LASTING_USERS = new TreeMap<>(Map.of(
+            "GreetingSerializer", List.of("host.cluster.HostGreeting"),
+            "KeyRequests", List.of("data.Mutation"),
+            "Manifest", List.of("spi.Snapshots$OldCopy", "storage.table.IncompleteRanges", "storage.table.RepairTimes"),
+            "NodeRecordFile", List.of("spi.NodeRecord"),
+            "PaxosTask", List.of("coordinator.PaxosTask$Stored"),
+            "PeerTable", List.of("data.Mutation", "coordinator.BatchlogEntry$Batch"),
+            "SnapshotFiles", List.of("spi.Snapshots$Manifest")));
+
+    /** Each other class that uses the codec, with the types that it writes, other than messages between nodes. */
+    private static final Map<String, List<String>> TRANSIENT_USERS = new TreeMap<>(Map.of(
+            "EndpointStatesSerializer", List.of("gossip.cluster.EndpointStatesSerializer$Form"),
+            "HostNetwork", List.of(),
+            "PacketCodec", List.of(),
+            "Port", List.of(),
+            "ResultStore", List.of(), // reads only what the same build has written
+            "PreparedSchemaStatement", List.of(), // only measures the schema
+            "SweepSerializer", List.of("sweep.cluster.SweepSerializer$Any")));
+
+    private static final SerializedTypes LASTING_TYPES = SerializedTypes.of(typesOf(LASTING_USERS));
     private static final SerializedTypes TYPES =
-            new SerializedTypes(CODEC_USERS.values().stream().flatMap(List::stream));
+            SerializedTypes.ofMessagesAnd(Stream.concat(typesOf(LASTING_USERS), typesOf(TRANSIENT_USERS)));
     private static final SortedMap<String, Layout> LAYOUTS = TYPES.layouts();
     private static final WireCodec CODEC = new WireCodec(1 << 20);
 
@@ -63,29 +72,42 @@ class FormatsTest {
         return "sim-scenarios/verification/src/test/resources/formats/" + format + ".txt";
     }
 
-    @Test
-    void everyTypeIsInTheNewestGoldenFileAndIsCompatibleWithAll() throws IOException {
-        int newest = RingFormat.supported();
-        IntStream.range(RingFormat.FIRST, newest).forEach(FormatsTest::assertCompatibleWith);
-        var file = Repository.ROOT.resolve(fileOf(newest));
-        if (newest > RingFormat.FIRST
-                && !Files.exists(file)
-                && System.getProperty("ringsim.golden", "").equals("write")) {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, generate());
-        }
+    private static Stream<String> typesOf(Map<String, List<String>> users) {
+        return users.values().stream().flatMap(List::stream);
+    }
 
-        assertThat(file).as("create the file with -Dringsim.golden=write").exists();
-        assertCompatibleWith(newest);
-        var golden = read(newest);
-        assertThat(LAYOUTS.keySet().stream()
-                        .filter(name -> !golden.containsKey(name)
-                                || !golden.get(name).layout().equals(LAYOUTS.get(name))))
-                .as(
-                        "types that are new or have grown since format %d. Raise RingFormat.supported(), and run this test"
-                                + " with -Dringsim.golden=write",
-                        newest)
+    static IntStream releasedFormats() {
+        return IntStream.rangeClosed(1, RELEASED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasedFormats")
+    void theStoredTypesOfAReleasedFormatCanBeRead(int format) {
+        var golden = read(format);
+        golden.keySet().retainAll(LASTING_TYPES.classes.keySet());
+
+        assertThat(golden).containsKeys("spi.NodeRecord", "data.Mutation", "metadata.ClusterMetadata");
+        assertThat(problemsOf(golden))
+                .as("changes that break the data of format %d; see 'Change a format' in CONTRIBUTING.md", format)
                 .isEmpty();
+    }
+
+    @Test
+    void everyTypeIsAsInTheGoldenFileOfTheCurrentFormat() throws IOException {
+        int current = FormatVersion.current();
+        if (current > RELEASED && System.getProperty("ringsim.golden", "").equals("write")) {
+            Files.writeString(Repository.ROOT.resolve(fileOf(current)), generate());
+        }
+        var golden = read(current);
+        var layouts = new TreeMap<String, Layout>();
+        golden.forEach((name, type) -> layouts.put(name, type.layout()));
+
+        assertThat(LAYOUTS)
+                .as(
+                        "the types of format %d. Raise FormatVersion.current() if it is released, and run this test with -Dringsim.golden=write",
+                        current)
+                .containsExactlyInAnyOrderEntriesOf(layouts);
+        assertThat(problemsOf(golden)).isEmpty();
     }
 
     @Test
@@ -97,7 +119,11 @@ class FormatsTest {
                 .map(name -> name.replaceAll(".*\\.|\\$.*", ""))
                 .distinct();
 
-        assertThat(users).as("the keys of CODEC_USERS").containsExactlyInAnyOrderElementsOf(CODEC_USERS.keySet());
+        assertThat(users)
+                .as("the keys of LASTING_USERS and TRANSIENT_USERS")
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(LASTING_USERS.keySet().stream(), TRANSIENT_USERS.keySet().stream())
+                                .toList());
     }
 
     /** Each case claims that the earlier release had another layout or other bytes for {@code Location(datacenter, rack)}. */
@@ -130,16 +156,13 @@ class FormatsTest {
                 .isEmpty();
     }
 
-    private static void assertCompatibleWith(int format) {
-        var golden = read(format);
+    private static List<String> problemsOf(SortedMap<String, Golden> golden) {
         boolean isUnchanged = golden.entrySet().stream()
                 .allMatch(type -> type.getValue().layout().equals(LAYOUTS.get(type.getKey())));
         var problems = new ArrayList<String>();
         golden.forEach((name, type) ->
                 problemOf(name, type, isUnchanged).ifPresent(problem -> problems.add(name + " " + problem)));
-        assertThat(problems)
-                .as("changes that break an upgrade from format %d; see 'Change a format' in CONTRIBUTING.md", format)
-                .isEmpty();
+        return problems;
     }
 
     /** Returns why a type of a golden file is incompatible with the code. If no layout has changed, no bytes may have. */
@@ -196,7 +219,7 @@ class FormatsTest {
     /** A generic record has no sample, because it is only written as a field of another record. */
     private static String generate() {
         var problems = new ArrayList<String>();
-        var text = new StringBuilder("# The messages and stored records of format " + RingFormat.supported()
+        var text = new StringBuilder("# The messages and stored records of format " + FormatVersion.current()
                 + ", with a sample of each in CBOR. FormatsTest checks this file.\n");
         for (var entry : LAYOUTS.entrySet()) {
             text.append(entry.getKey() + ": " + entry.getValue() + "\n");

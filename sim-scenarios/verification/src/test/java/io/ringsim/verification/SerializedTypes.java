@@ -31,13 +31,23 @@ final class SerializedTypes {
     /** The classes by their {@link #nameOf name}. */
     final SortedMap<String, Class<?>> classes = new TreeMap<>();
 
-    /** Collects all messages between nodes, the given records, and the types that they contain. */
-    SerializedTypes(Stream<String> records) {
+    private SerializedTypes() {}
+
+    /** Collects the given records, and the types that they contain. */
+    static SerializedTypes of(Stream<String> records) {
+        var types = new SerializedTypes();
+        records.forEach(name -> types.visit(MainClasses.ALL.get(OURS + name).reflect()));
+        return types;
+    }
+
+    /** Collects all messages between nodes too. */
+    static SerializedTypes ofMessagesAnd(Stream<String> records) {
+        var types = of(records);
         mainClasses()
                 .filter(type -> type.isAssignableTo(WireMessage.class) && !type.isEquivalentTo(WireMessage.class))
                 .map(JavaClass::reflect)
-                .forEach(this::visit);
-        records.forEach(name -> visit(MainClasses.ALL.get(OURS + name).reflect()));
+                .forEach(types::visit);
+        return types;
     }
 
     private static Stream<JavaClass> mainClasses() {
@@ -136,7 +146,7 @@ final class SerializedTypes {
                 .toList();
     }
 
-    /** Returns a name such as {@code List<metadata.LogHistory.Link>}. A class is named by its wire name. */
+    /** Returns a name such as {@code List<metadata.LogHistory.Link>}. */
     static String nameOf(Type type) {
         if (type instanceof ParameterizedType generic) {
             return Stream.of(generic.getActualTypeArguments())

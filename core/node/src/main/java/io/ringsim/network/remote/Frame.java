@@ -2,6 +2,7 @@ package io.ringsim.network.remote;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.Bytes;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.ring.NodeId;
 
 /**
@@ -9,8 +10,8 @@ import io.ringsim.ring.NodeId;
  * connection by the number that the receiver assigned.
  */
 sealed interface Frame extends MessagingService.Command {
-    /** The protocol version of all frames after the handshake. A host rejects other versions with {@link Goodbye}. */
-    int VERSION = 1;
+    /** The version of all frames after the handshake, and of the messages in them. A host rejects other versions with {@link Goodbye}. */
+    int VERSION = FormatVersion.current();
 
     long NO_CONNECTION_ID = 0;
 

@@ -462,6 +462,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
 
     private String versionMismatch(int remoteVersion) {
         return localAddress() + " uses messaging protocol version " + Frame.VERSION
-                + ", but the other host uses version " + remoteVersion;
+                + ", but the other host uses version " + remoteVersion + "; run one release of RingSim on both";
     }
 }

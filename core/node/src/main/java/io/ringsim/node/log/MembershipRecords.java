@@ -1,7 +1,6 @@
 package io.ringsim.node.log;
 
 import io.ringsim.metadata.ClusterMetadata;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.RingTopology.Ending;
 import io.ringsim.metadata.RingTopology.LostJoiner;
 import io.ringsim.probe.Probe;
@@ -17,7 +16,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>A member volunteers when it would improve the group of voters.
  *   <li>A restarted node aborts the topology change that it had begun, and deletes the announcement of its shutdown.
  *   <li>Voters abort the join of a node that stays down, and decide the proposals that a crashed node left unfinished.
- *   <li>After an upgrade or a rollback, a member records the {@link RingFormat} that its release understands.
  * </ul>
  */
 final class MembershipRecords {
@@ -211,12 +208,6 @@ final class MembershipRecords {
         if (local.isNormal() && hasRestartedSinceEnding) {
             return entry.with(entry.topology().withoutEnding(self));
         }
-        if (local.isNormal() && !entry.format().isSettledAt(RingFormat.supported())) {
-            var format = entry.format().withMemberFormat(self, RingFormat.supported(), membersOf(entry));
-            if (!format.equals(entry.format())) {
-                return entry.with(format);
-            }
-        }
         if (local.metadata().isVoter(self)) {
             return withoutAbsentNodes(entry);
         }
@@ -244,13 +235,6 @@ final class MembershipRecords {
             }
         }
         return next;
-    }
-
-    /** Returns the members and joining nodes at the entry. The node's own view may not follow the entry yet, and could lack a member. */
-    private List<NodeId> membersOf(ClusterMetadata entry) {
-        var view = topology.viewAt(entry);
-        return Stream.concat(view.ring().nodes().stream(), view.joining().keySet().stream())
-                .toList();
     }
 
     /**

@@ -17,7 +17,6 @@ import io.ringsim.metadata.MetadataMessage.FromVoter;
 import io.ringsim.metadata.MetadataMessage.ToVoter;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.MetadataStep;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
 import io.ringsim.network.Network;
@@ -111,7 +110,7 @@ public final class MetadataLog {
         /** Saves and announces that the node has left the ring, because the log has completed its decommission. */
         void onDecommissioned();
 
-        /** Takes the node out of service until it restarts, because the ring continues another history or a newer format. */
+        /** Takes the node out of service until it restarts, because the ring continues another history. */
         void onDiverged(String reason);
 
         /** Reports a step of the log to the simulator's checks. */
@@ -460,16 +459,11 @@ public final class MetadataLog {
         }
     }
 
-    /** Adopts a chosen entry, unless it is not newer, belongs to another history or has an unsupported format. */
+    /** Adopts a chosen entry, unless it is not newer or belongs to another history. */
     private void learn(ClusterMetadata entry) {
-        if (entry.epoch() <= state().epoch() || !checkExtendsHistory(entry)) {
-            return;
-        }
-        if (entry.format().agreed() <= RingFormat.supported()) {
+        if (entry.epoch() > state().epoch() && checkExtendsHistory(entry)) {
             adopt(entry);
             resumeWorkAfterLearning();
-        } else if (!local.isDrained()) {
-            setup.owner().onDiverged(RingFormat.refusalMessage(entry.format().agreed(), RingFormat.supported()));
         }
     }
 

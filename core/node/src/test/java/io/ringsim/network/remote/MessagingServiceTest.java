@@ -205,7 +205,7 @@ class MessagingServiceTest {
         office.tell(new Frame.Hello(2, THEIRS, theirs));
 
         assertThat(next(Frame.Goodbye.class).reason())
-                .contains("uses messaging protocol version 1, but the other host uses version 2");
+                .contains("uses messaging protocol version " + Frame.VERSION + ", but the other host uses version 2");
     }
 
     @Test
@@ -217,7 +217,7 @@ class MessagingServiceTest {
 
         assertThat(reported.receiveMessage())
                 .startsWith("lost b: ")
-                .contains("uses messaging protocol version 1, but the other host uses version 2");
+                .contains("uses messaging protocol version " + Frame.VERSION + ", but the other host uses version 2");
     }
 
     @Test

@@ -117,6 +117,17 @@ final class ClusterEntry {
         return "cannot write to the data directory: " + failure.getMessage();
     }
 
+    /** Returns why a guest cannot look for its ring yet, or empty if the host can. Call this before each {@link #enter}. */
+    Optional<String> awaitApplication() {
+        if (peers.isUp()) {
+            upSince = upSince.or(() -> Optional.of(clock.now()));
+        } else if (settings.isGuest()) {
+            return Optional.of(
+                    "this actor system is not up in an Akka cluster; the application must join one, for example with akka.cluster.seed-nodes");
+        }
+        return Optional.empty();
+    }
+
     /**
      * Takes as many of these steps as are possible now: founds or adopts a ring, joins or starts its cluster, and waits
      * until this host is up. The caller repeats the call until it returns empty.
@@ -124,12 +135,6 @@ final class ClusterEntry {
      * @return why the host's nodes cannot start yet, or empty if they can
      */
     Optional<String> enter() throws IOException {
-        if (peers.isUp()) {
-            upSince = upSince.or(() -> Optional.of(clock.now()));
-        } else if (settings.isGuest()) {
-            return Optional.of(
-                    "this actor system is not up in an Akka cluster; the application must join one, for example with akka.cluster.seed-nodes");
-        }
         var foundingObstacle = founder.offer().isPresent() ? tryToFoundRing() : Optional.<String>empty();
         var guide = findGuide();
         if (!founder.hasMembers()) {

@@ -20,8 +20,8 @@ import io.ringsim.host.internals.HandshakeSerializer;
 import io.ringsim.host.internals.HandshakeSerializer.Contacted;
 import io.ringsim.host.internals.HandshakeSerializer.Misaddressed;
 import io.ringsim.host.internals.HandshakeSerializer.QuarantinedBy;
-import io.ringsim.metadata.RingFormat;
 import io.ringsim.network.remote.Hosts;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -46,6 +46,8 @@ import java.util.function.Supplier;
  * become NORMAL. A <i>guest</i> is a host that runs in the actor system and the cluster of an application.
  *
  * <ol>
+ *   <li>The {@link FormatGate} holds a host back while hosts of another format run the ring. A directory of an earlier
+ *       format is then migrated.
  *   <li>A host without a ring takes part in a {@link FoundingRound}, or adopts the ring of a host that serves.
  *   <li>It joins the cluster of a host of its ring. If there is none, a host with members starts one. A host without
  *       members never does. If the application forms the cluster, the host waits for that instead.
@@ -55,7 +57,7 @@ import java.util.function.Supplier;
  * <p>A partition downs no host: see {@link UnreachableHosts}. Hosts that start during a partition can form a second
  * cluster. That is no worse than the partition itself, because nodes persist the ring's members. When the clusters meet,
  * the hosts of the smaller cluster terminate their actor systems, in order to restart and join the larger cluster. Hosts
- * of different rings never join each other, and no host joins a ring whose format it does not support.
+ * of different rings or formats never join each other.
  *
  * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
  * role, and reports an {@link Exit} to its host instead of terminating the actor system.
@@ -95,9 +97,8 @@ public final class ClusterFormation {
      * What the running nodes of this host know about the ring.
      *
      * @param view the view of a node that is a member of the ring, or empty if no such node runs
-     * @param format the {@linkplain RingFormat agreed format}
      */
-    public record RingSeen(Optional<RingView> view, int format) implements Command {}
+    public record RingSeen(Optional<RingView> view) implements Command {}
 
     private enum Tick implements Command {
         INSTANCE
@@ -118,6 +119,16 @@ public final class ClusterFormation {
     /** The host has joined the cluster of its ring, so its nodes can start. */
     public enum Joined implements Progress {
         INSTANCE
+    }
+
+    /** The directory now has the current format. The actor stops, and the host starts another, which reads it anew. */
+    public enum Migrated implements Progress {
+        INSTANCE
+    }
+
+    /** Raises the format of a host's directory. Blocks on the disk. */
+    public interface Migration {
+        void run() throws IOException;
     }
 
     /** The reason why a host cannot continue. */
@@ -145,8 +156,7 @@ public final class ClusterFormation {
      * @param isServing whether one of them has become NORMAL
      */
     private record Nodes(RingSeen ring, boolean isServing) {
-        static final Nodes NOT_STARTED =
-                new Nodes(new RingSeen(Optional.empty(), RingFormat.FIRST), /* isServing= */ false);
+        static final Nodes NOT_STARTED = new Nodes(new RingSeen(Optional.empty()), /* isServing= */ false);
     }
 
     /** The time between two ticks. */
@@ -169,6 +179,7 @@ public final class ClusterFormation {
     private final RingFounder founder;
     private final UnreachableHosts unreachable;
     private final FormationConflicts conflicts;
+    private final FormatGate gate;
     private final ClusterEntry entry;
     private final akka.actor.ActorRef arteryEvents;
 
@@ -180,6 +191,7 @@ public final class ClusterFormation {
      * else {@code ringsim.host.seeds}.
      *
      * @param disk the host's disk, which stores the identity of its ring
+     * @param migration present if the directory has an earlier format. The actor then writes nothing else, and joins nothing
      * @param hosts the host of each node
      * @param subscribeToNodes subscribes the given actor to the events of the host's nodes
      * @throws akka.actor.InvalidActorNameException if the actor of the previous host has not terminated yet
@@ -188,6 +200,7 @@ public final class ClusterFormation {
             ActorSystem<?> system,
             Disk disk,
             FormationSettings settings,
+            Optional<Migration> migration,
             Hosts hosts,
             ActorRef<Progress> host,
             Consumer<ActorRef<Node.Event>> subscribeToNodes)
@@ -195,7 +208,8 @@ public final class ClusterFormation {
         var peers = FormationPeers.of(system, settings, disk);
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             subscribeToNodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
-            return new ClusterFormation(context, timers, peers, hosts, host).entering(Nodes.NOT_STARTED);
+            var actor = new ClusterFormation(context, timers, peers, hosts, host, migration.isPresent());
+            return migration.map(actor::migrating).orElseGet(() -> actor.entering(Nodes.NOT_STARTED));
         }));
         return system.systemActorOf(formation, NAME, BlockingIo.DISPATCHER);
     }
@@ -205,7 +219,8 @@ public final class ClusterFormation {
             TimerScheduler<Command> timers,
             FormationPeers peers,
             Hosts hosts,
-            ActorRef<Progress> host) {
+            ActorRef<Progress> host,
+            boolean hasEarlierFormat) {
         context.setLoggerName(ClusterFormation.class);
         this.context = context;
         this.timers = timers;
@@ -215,6 +230,7 @@ public final class ClusterFormation {
         this.founder = peers.founder();
         this.unreachable = new UnreachableHosts(context.getSystem(), hosts, context.getLog());
         this.conflicts = new FormationConflicts(context, peers, host);
+        this.gate = new FormatGate(hasEarlierFormat);
         this.entry = new ClusterEntry(context, peers, conflicts);
         this.arteryEvents =
                 Adapter.toClassic(context.messageAdapter(HandshakeSerializer.Event.class, ArteryEvent::new));
@@ -254,6 +270,23 @@ public final class ClusterFormation {
         events.subscribe(arteryEvents, QuarantinedBy.class);
     }
 
+    /** Only exchanges greetings, until the {@link FormatGate} lets the directory be migrated. Then stops. */
+    private Behavior<Command> migrating(Migration migration) {
+        return Behaviors.receive(Command.class)
+                .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
+                .onMessageEquals(Tick.INSTANCE, () -> onTickMigrating(migration))
+                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickMigrating(migration)))
+                .onMessage(HostGreeting.class, this::hasNoPeerAddress, ignored -> Behaviors.same())
+                .onMessage(HostGreeting.class, this::onGreetingMigrating)
+                .onMessage(Init.class, init -> refuse(init, "this host has not migrated its directory: " + lastReason))
+                .onMessage(
+                        ArteryEvent.class,
+                        seen -> seen.event() instanceof Misaddressed,
+                        seen -> onArteryEvent(seen.event(), Nodes.NOT_STARTED))
+                .onAnyMessage(ignored -> Behaviors.same())
+                .build();
+    }
+
     /** Looks for the ring and its cluster until the host's nodes can start, and then switches to {@link #joined}. */
     private Behavior<Command> entering(Nodes nodes) {
         return inAnyState(nodes, this::entering)
@@ -287,6 +320,35 @@ public final class ClusterFormation {
                 .onMessage(ArteryEvent.class, seen -> onArteryEvent(seen.event(), nodes))
                 .onMessage(Removed.class, this::onRemoved)
                 .onMessage(ClientsListed.class, this::onClients);
+    }
+
+    private Behavior<Command> onTickMigrating(Migration migration) {
+        peers.expire(clock.now());
+        peers.greetingRecipients(/* hasJoined= */ false).forEach(other -> greet(other, Nodes.NOT_STARTED));
+        var obstacle = entry.awaitApplication().or(() -> formatObstacle(Nodes.NOT_STARTED));
+        if (obstacle.isPresent()) {
+            reportWaiting(obstacle.get());
+            return Behaviors.same();
+        }
+        try {
+            migration.run();
+        } catch (IOException failure) {
+            reportWaiting(ClusterEntry.describeWriteFailure(failure));
+            return Behaviors.same();
+        }
+        host.tell(Migrated.INSTANCE);
+        return Behaviors.stopped();
+    }
+
+    private Behavior<Command> onGreetingMigrating(HostGreeting greeting) {
+        recordGreeting(greeting, Nodes.NOT_STARTED);
+        maybeAnswer(greeting, Nodes.NOT_STARTED);
+        return Behaviors.same();
+    }
+
+    private Optional<String> formatObstacle(Nodes nodes) {
+        return gate.obstacle(
+                answerFor(peers.self(), nodes), peers.heardHosts().ofAllFormats(), peers.expectedHosts(), clock.now());
     }
 
     private Behavior<Command> onTickEntering(Nodes nodes) {
@@ -353,7 +415,10 @@ public final class ClusterFormation {
         var previousOffer = founder.offer();
         Optional<String> obstacle;
         try {
-            obstacle = entry.enter();
+            obstacle = entry.awaitApplication().or(() -> formatObstacle(nodes));
+            if (obstacle.isEmpty()) {
+                obstacle = entry.enter();
+            }
         } catch (IOException failure) {
             obstacle = Optional.of(ClusterEntry.describeWriteFailure(failure));
         }
@@ -434,21 +499,30 @@ public final class ClusterFormation {
     /**
      * Records a greeting, and checks it for conflicts that make this host exit.
      *
-     * @return false if the sender is refused, because of its format or its cluster name
+     * @return false if the sender is refused
      */
     private boolean acceptGreeting(HostGreeting peerGreeting, Nodes nodes) {
+        if (!recordGreeting(peerGreeting, nodes)) {
+            return false;
+        }
+        conflicts.compareWith(peerGreeting, answerFor(peerGreeting.from(), nodes));
+        if (peerGreeting.standing() == Standing.SERVING && !peerGreeting.hasOtherRingThan(founder.ring())) {
+            peers.runTimes().onServing(peerGreeting.runTimes());
+        }
+        return true;
+    }
+
+    /** Records a greeting. Returns false if the sender is refused, because of its cluster name or its format. */
+    private boolean recordGreeting(HostGreeting peerGreeting, Nodes nodes) {
         peers.seeds().recordAlias(peerGreeting.alias(), peerGreeting.from());
         var localGreeting = answerFor(peerGreeting.from(), nodes);
-        var refusal =
-                peerGreeting.formatConflictWith(localGreeting).or(() -> peerGreeting.nameConflictWith(localGreeting));
-        if (refusal.isEmpty()) {
-            peers.heardHosts().add(peerGreeting, clock.now());
-            conflicts.compareWith(peerGreeting, localGreeting);
-            if (peerGreeting.standing() == Standing.SERVING && !peerGreeting.hasOtherRingThan(founder.ring())) {
-                peers.runTimes().onServing(peerGreeting.runTimes());
-            }
-        } else if (peers.heardHosts().refuse(peerGreeting.from(), refusal.get(), clock.now())) {
-            context.getLog().error("refusing a host: {}", refusal.get());
+        var nameConflict = peerGreeting.nameConflictWith(localGreeting);
+        var refusal = nameConflict.or(() -> peerGreeting.formatConflictWith(localGreeting));
+        boolean isFirstRefusal = nameConflict.isPresent()
+                ? peers.heardHosts().refuse(peerGreeting.from(), nameConflict.get(), clock.now())
+                : peers.heardHosts().add(peerGreeting, clock.now());
+        if (isFirstRefusal) {
+            context.getLog().error("refusing a host: {}", refusal.orElseThrow());
         }
         return refusal.isEmpty();
     }
@@ -460,13 +534,22 @@ public final class ClusterFormation {
             var reason = founder.ring().isEmpty() && !founder.hasMembers()
                     ? "this host is set to replace nodes of an existing ring"
                     : "this host already belongs to a ring";
-            init.replyTo().tell(new Operation.Refused(reason));
+            return refuse(init, reason);
         } else if (delay.compareTo(Duration.ZERO) > 0) {
             timers.startSingleTimer(init, delay);
-        } else {
-            entry.init(init.replyTo());
-            greetHeardHosts(nodes);
+            return Behaviors.same();
         }
+        var obstacle = formatObstacle(nodes);
+        if (obstacle.isPresent()) {
+            return refuse(init, obstacle.get());
+        }
+        entry.init(init.replyTo());
+        greetHeardHosts(nodes);
+        return Behaviors.same();
+    }
+
+    private static Behavior<Command> refuse(Init init, String reason) {
+        init.replyTo().tell(new Operation.Refused(reason));
         return Behaviors.same();
     }
 
@@ -571,8 +654,8 @@ public final class ClusterFormation {
                 standing(nodes),
                 peers.knownHosts().addresses().contains(recipient),
                 founder.offer(),
-                RingFormat.supported(),
-                nodes.ring().format(),
+                FormatVersion.current(),
+                FormatVersion.current(),
                 peers.runTimes().reportFor(peers.heardHosts().directoryIdOf(recipient)));
     }
 
@@ -580,6 +663,6 @@ public final class ClusterFormation {
         if (nodes.isServing()) {
             return Standing.SERVING;
         }
-        return founder.hasMembers() ? Standing.MEMBER : Standing.NEW;
+        return founder.hasMembers() && !gate.hasEarlierFormat() ? Standing.MEMBER : Standing.NEW;
     }
 }

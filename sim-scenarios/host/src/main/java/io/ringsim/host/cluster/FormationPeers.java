@@ -123,6 +123,15 @@ record FormationPeers(
         return contacts;
     }
 
+    /** Returns all addresses at which another host of the ring may run. */
+    SortedSet<String> expectedHosts() {
+        var expected = contacts();
+        expected.addAll(knownHosts.addresses());
+        expected.addAll(otherMembers());
+        expected.remove(self);
+        return expected;
+    }
+
     /** Returns the other members of the cluster that may run a host. */
     SortedSet<String> otherMembers() {
         return othersAmong(cluster.state().getMembers(), this::hasRole);

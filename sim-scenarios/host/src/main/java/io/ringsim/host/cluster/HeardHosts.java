@@ -1,6 +1,8 @@
 package io.ringsim.host.cluster;
 
+import io.ringsim.network.wire.FormatVersion;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,11 +20,24 @@ final class HeardHosts {
     private final SortedMap<String, HostGreeting> greetings = new TreeMap<>();
     private final SortedMap<String, String> refusals = new TreeMap<>();
 
-    void add(HostGreeting greeting, Duration now) {
-        if (touch(greeting.from(), now)) {
-            refusals.remove(greeting.from());
-            greetings.put(greeting.from(), greeting);
+    /**
+     * Records the greeting of a host of any format.
+     *
+     * @return whether a conflict should be logged, which is the case for the first host of another format
+     */
+    boolean add(HostGreeting greeting, Duration now) {
+        boolean isFirstConflict =
+                !hasThisFormat(greeting) && greetings.values().stream().allMatch(HeardHosts::hasThisFormat);
+        if (!touch(greeting.from(), now)) {
+            return false;
         }
+        refusals.remove(greeting.from());
+        greetings.put(greeting.from(), greeting);
+        return isFirstConflict;
+    }
+
+    private static boolean hasThisFormat(HostGreeting greeting) {
+        return greeting.supportedFormat() == FormatVersion.current();
     }
 
     /**
@@ -57,9 +72,14 @@ final class HeardHosts {
         return lastHeardAt.containsKey(host);
     }
 
-    /** Returns the greetings of the hosts that were not refused, in the order of their addresses. */
+    /** Returns the greetings of the hosts of this format that were not refused, in the order of their addresses. */
     Stream<HostGreeting> greetings() {
-        return greetings.values().stream();
+        return greetings.values().stream().filter(HeardHosts::hasThisFormat);
+    }
+
+    /** Returns the {@link #greetings}, and those of other formats. */
+    List<HostGreeting> ofAllFormats() {
+        return List.copyOf(greetings.values());
     }
 
     /** Returns the id in the {@link RunTimes} of a host, or an empty string if it has not greeted lately. */
@@ -75,7 +95,7 @@ final class HeardHosts {
     /** Returns a new map of the offers to found a ring, by address. */
     SortedMap<String, FoundingOffer> offers() {
         var offers = new TreeMap<String, FoundingOffer>();
-        greetings.forEach((host, greeting) -> greeting.offer().ifPresent(offer -> offers.put(host, offer)));
+        greetings().forEach(greeting -> greeting.offer().ifPresent(offer -> offers.put(greeting.from(), offer)));
         return offers;
     }
 }

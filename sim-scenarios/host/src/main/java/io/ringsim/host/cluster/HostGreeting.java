@@ -1,7 +1,7 @@
 package io.ringsim.host.cluster;
 
 import akka.cluster.UniqueAddress;
-import io.ringsim.metadata.RingFormat;
+import io.ringsim.network.wire.FormatVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +20,8 @@ import java.util.Optional;
  * @param ring the identity of the sender's ring, or an empty string if it has none
  * @param remembersRecipient whether a host at the recipient's address has been in the sender's cluster
  * @param offer present if the sender may found a ring
- * @param supportedFormat the newest format that the sender understands
- * @param agreedFormat the format of the sender's ring, or the first format if none of its nodes runs
+ * @param supportedFormat the {@link FormatVersion} of the sender's release
+ * @param agreedFormat the same number, in the field by which a host of format 1 or 2 refuses a newer one
  */
 record HostGreeting(
         String from,
@@ -43,7 +43,7 @@ record HostGreeting(
 
     /** The membership of a host's nodes in its ring. */
     enum Standing {
-        /** No node is a member. */
+        /** No node is a member, or the directory has yet to be migrated to the sender's format. */
         NEW,
         /** A node is a member, but has not announced itself since the host started. */
         MEMBER,
@@ -78,20 +78,14 @@ record HostGreeting(
 
     /** Returns why the formats of the sender and of the host with the given greeting keep them apart, or empty. */
     Optional<String> formatConflictWith(HostGreeting localGreeting) {
-        if (agreedFormat > localGreeting.supportedFormat) {
-            return Optional.of("this host cannot join " + from + ": "
-                    + RingFormat.refusalMessage(agreedFormat, localGreeting.supportedFormat));
-        } else if (localGreeting.agreedFormat > supportedFormat) {
-            return Optional.of(from + " cannot join this host: "
-                    + RingFormat.refusalMessage(localGreeting.agreedFormat, supportedFormat));
+        if (supportedFormat == localGreeting.supportedFormat) {
+            return Optional.empty();
         }
-        boolean mayFoundTogether = offer.isPresent() && localGreeting.offer.isPresent();
-        if (mayFoundTogether && supportedFormat != localGreeting.supportedFormat) {
-            // Each founder derives the first metadata entry, which contains the format.
-            return Optional.of(from + " supports format " + supportedFormat + ", and this host format "
-                    + localGreeting.supportedFormat + "; found a ring with one release of RingSim on all hosts");
-        }
-        return Optional.empty();
+        return Optional.of(
+                from + " runs format " + supportedFormat + ", and this host format " + localGreeting.supportedFormat
+                        + ", but a ring runs only one. To upgrade, stop all hosts of format "
+                        + Math.min(supportedFormat, localGreeting.supportedFormat)
+                        + ", and then start them with the newer release");
     }
 
     /** Returns why the sender cannot be in the ring of the host with the given greeting, if their cluster names differ. */

@@ -1,6 +1,8 @@
 package io.ringsim.host.disk;
 
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.network.wire.FormatVersion;
+import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,12 +16,8 @@ import java.util.List;
  * as a decimal number, and is written before any other file.
  */
 public final class DataFormat {
-    /**
-     * The version that this release writes. Raise it when an earlier release could not read, or would misread, a file
-     * that this release writes. A release that raises it must read all earlier versions, and must replace the version in
-     * a directory before it writes anything else there.
-     */
-    public static final int VERSION = 1;
+    /** The version that this release writes. Releases of the formats 1 and 2 both wrote version 1. */
+    public static final int VERSION = FormatVersion.current();
 
     /** The name of the file in the data directory. */
     public static final String FILE = "format-version";
@@ -81,8 +79,19 @@ public final class DataFormat {
     public static synchronized void claim(Path directory) throws IOException {
         check(directory);
         if (!Files.exists(directory.resolve(FILE))) {
-            new LinesFile(RealDisk.at(directory), FILE).write(List.of(Integer.toString(VERSION), ""));
+            writeVersion(RealDisk.at(directory));
         }
+    }
+
+    /** Returns whether a directory that has passed {@link #check} has an earlier version. Disks in memory have none. */
+    static boolean isEarlier(Disk disk) throws IOException {
+        return new LinesFile(disk, FILE)
+                .read().stream().anyMatch(line -> !line.isBlank() && Long.parseLong(line.strip()) < VERSION);
+    }
+
+    /** Writes and fsyncs the version, after which earlier releases refuse the directory. */
+    static void writeVersion(Disk disk) throws IOException {
+        new LinesFile(disk, FILE).write(List.of(Integer.toString(VERSION), ""));
     }
 
     private static void checkVersion(Path directory) throws IOException {

@@ -103,12 +103,24 @@ public final class DirectoryKeeper {
         }
     }
 
+    /** Returns whether a release of an earlier format has written the directories, and {@link #adopt} has not run yet. */
+    public boolean hasEarlierFormat() throws IOException {
+        return DataFormat.isEarlier(disks.ofHost());
+    }
+
     /**
-     * Resets the host's run-time counters and the nodes' inventories, if the operator has accepted the directories as
-     * they are. Both would otherwise report the loss that the operator has accepted. Must be called before the nodes
-     * start.
+     * Raises the {@link DataFormat} of the directories. Must precede every other write, because an earlier release could
+     * misread it. Can be repeated.
+     *
+     * <p>Then resets the host's run-time counters and the nodes' inventories, if the operator has accepted the directories
+     * as they are. Both would otherwise report the loss that the operator has accepted.
      */
-    public void forgetIfAccepted() throws IOException {
+    public void adopt() throws IOException {
+        if (hasEarlierFormat()) {
+            DataFormat.writeVersion(disks.ofHost());
+            log.info(
+                    "{} now has format {}; earlier releases refuse its directory", settings.name(), DataFormat.VERSION);
+        }
         if (DirectoryIdentities.hasAcceptFile(disks)) {
             RunTimes.reset(disks.ofHost());
             for (var node : DirectoryIdentities.nodes(settings, disks)) {

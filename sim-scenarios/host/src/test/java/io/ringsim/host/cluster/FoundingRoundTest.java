@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.host.cluster.FoundingProposal.FoundingHost;
 import io.ringsim.host.cluster.HostGreeting.Standing;
+import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.MemoryDisk;
@@ -93,8 +94,8 @@ class FoundingRoundTest {
                     standing,
                     false,
                     founder.offer(),
-                    1,
-                    1,
+                    FormatVersion.current(),
+                    FormatVersion.current(),
                     noRunTimes);
         }
 
