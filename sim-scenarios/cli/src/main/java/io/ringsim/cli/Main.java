@@ -6,6 +6,7 @@ import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.run.RingRunner;
+import io.ringsim.storage.disk.SystemErrors;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class Main {
         try {
             new FileOutputStream(FileDescriptor.out).write('\n');
         } catch (IOException failure) {
-            if (IoErrors.isDiskFull(failure)) {
+            if (SystemErrors.isDiskFull(failure)) {
                 shell.printErr("ringsim: "
                         + IoErrors.describe(new UncheckedIOException("cannot write standard output", failure)));
             }

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import io.ringsim.storage.disk.SystemErrors;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public final class ExpectedDisconnects extends TurboFilter {
         if (!isAkkaWarning || format == null) {
             return FilterReply.NEUTRAL;
         }
-        var text = MessageFormatter.basicArrayFormat(format, arguments);
+        var text = SystemErrors.inEnglish(MessageFormatter.basicArrayFormat(format, arguments));
         var log = logger.getLoggerContext().getLogger(ExpectedDisconnects.class);
         if (CLOSED_HERE.matcher(text).matches()) {
             log.debug("{}", text);

@@ -1,5 +1,6 @@
 package io.ringsim.report;
 
+import io.ringsim.storage.disk.SystemErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -38,8 +39,10 @@ public final class RunFolderException extends RuntimeException {
         if (cause instanceof NotDirectoryException) {
             return environment(place, "is not a directory", "move the file or choose another directory");
         }
-        String reason = reason(cause);
-        return environment(place, reason, remedyFor(reason));
+        var remedy = SystemErrors.isDiskFull(cause, place)
+                ? "free some space or choose another directory"
+                : "check the directory or choose another one";
+        return environment(place, reason(cause), remedy);
     }
 
     private static String reason(IOException cause) {
@@ -69,12 +72,6 @@ public final class RunFolderException extends RuntimeException {
     /** Returns the exit code for the command: 5 for an environment error, or 2 for invalid input. */
     public int exitCode() {
         return exitCode;
-    }
-
-    private static String remedyFor(String reason) {
-        boolean isDiskFull =
-                reason.contains("no space") || reason.contains("not enough space") || reason.contains("quota");
-        return isDiskFull ? "free some space or choose another directory" : "check the directory or choose another one";
     }
 
     private static String uncapitalize(String text) {

@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,7 +78,7 @@ public final class RealDisk implements Disk {
         try {
             makeDirectory(disk.root);
         } catch (IOException cause) {
-            throw translateFailure(root.toString(), cause);
+            throw translateWriteFailure(root.toString(), cause, root);
         }
         return disk;
     }
@@ -98,7 +97,7 @@ public final class RealDisk implements Disk {
             }
             return wrap(path, createChannel(resolve(path)));
         } catch (IOException cause) {
-            throw translateFailure(path, cause);
+            throw translateWriteFailure(path, cause, root);
         }
     }
 
@@ -181,7 +180,7 @@ public final class RealDisk implements Disk {
 
     /** Disables memory mapping on Windows, which cannot delete a mapped file until the map is garbage collected. */
     private RealFile wrap(String path, FileChannel channel) {
-        return new RealFile(path, channel, !PlatformFiles.isWindows(root));
+        return new RealFile(root, path, channel, !PlatformFiles.isWindows(root));
     }
 
     @Override
@@ -213,7 +212,7 @@ public final class RealDisk implements Disk {
         try {
             PlatformFiles.replace(resolve(from), resolve(to));
         } catch (IOException cause) {
-            throw translateFailure(from, cause);
+            throw translateWriteFailure(from, cause, root);
         }
     }
 
@@ -225,7 +224,7 @@ public final class RealDisk implements Disk {
         } catch (UnsupportedOperationException unsupported) {
             throw new IOException(link + ": the file system has no hard links", unsupported);
         } catch (IOException cause) {
-            throw translateFailure(link, cause);
+            throw translateWriteFailure(link, cause, root);
         }
     }
 
@@ -311,13 +310,13 @@ public final class RealDisk implements Disk {
         }
     }
 
-    private static void writeOwner(FileChannel channel) throws IOException {
+    private void writeOwner(FileChannel channel) throws IOException {
         try {
             channel.truncate(channel.write(StandardCharsets.US_ASCII.encode(
                     Long.toString(ProcessHandle.current().pid()))));
         } catch (IOException cause) {
             // The id only improves an error message, and a host must start on a full disk.
-            if (!(translateFailure(LOCK, cause) instanceof NoSpaceLeftException)) {
+            if (!SystemErrors.isDiskFull(cause, root)) {
                 throw cause;
             }
         }
@@ -383,14 +382,10 @@ public final class RealDisk implements Disk {
      * type.
      */
     static IOException translateFailure(String path, IOException cause) {
-        var message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-        boolean isDiskFull = message.contains("no space left")
-                || message.contains("quota exceeded")
-                || message.contains("not enough space on the disk");
-        if (isDiskFull) {
+        if (SystemErrors.isDiskFull(cause)) {
             return withCause(new NoSpaceLeftException(path), cause);
         }
-        if (message.contains("read-only file system") || message.contains("write protected")) {
+        if (SystemErrors.isReadOnly(cause)) {
             return withCause(new ReadOnlyDiskException(path), cause);
         }
         if (cause instanceof NoSuchFileException) {
@@ -413,6 +408,13 @@ public final class RealDisk implements Disk {
                     path + ": the file was closed because a thread was interrupted while using it", cause);
         }
         return withCause(new FileSystemException(path, null, describe(cause)), cause);
+    }
+
+    /** Translates the error of an operation that needs space on the disk of the given directory. */
+    static IOException translateWriteFailure(String path, IOException cause, Path directory) {
+        return SystemErrors.isDiskFull(cause, directory)
+                ? withCause(new NoSpaceLeftException(path), cause)
+                : translateFailure(path, cause);
     }
 
     private static String describe(IOException cause) {

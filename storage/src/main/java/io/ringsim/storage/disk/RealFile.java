@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,12 +28,14 @@ final class RealFile implements DiskFile {
     /** The mapped bytes of the files that this process has closed since it last requested a garbage collection. */
     private static final AtomicLong CLOSED_MAPPED_BYTES = new AtomicLong();
 
+    private final Path root;
     private final String path;
     private final FileChannel channel;
     private final boolean mayMap;
     private volatile List<MappedByteBuffer> windows = List.of();
 
-    RealFile(String path, FileChannel channel, boolean mayMap) {
+    RealFile(Path root, String path, FileChannel channel, boolean mayMap) {
+        this.root = root;
         this.mayMap = mayMap;
         this.path = path;
         this.channel = channel;
@@ -128,7 +131,7 @@ final class RealFile implements DiskFile {
                 offset += written;
             }
         } catch (IOException cause) {
-            throw RealDisk.translateFailure(path, cause);
+            throw RealDisk.translateWriteFailure(path, cause, root);
         }
     }
 
@@ -137,7 +140,7 @@ final class RealFile implements DiskFile {
         try {
             channel.force(metadata);
         } catch (IOException cause) {
-            throw RealDisk.translateFailure(path, cause);
+            throw RealDisk.translateWriteFailure(path, cause, root);
         }
     }
 

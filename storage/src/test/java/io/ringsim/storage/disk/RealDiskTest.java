@@ -10,17 +10,35 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RealDiskTest {
     @TempDir
     Path directory;
+
+    /** The file system {@code /proc} has no free space. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theFreeSpaceDecidesIfTheTextOfAFailedWriteIsUnknown() {
+        var unknown = new IOException("Espace insuffisant sur le disque");
+        var full = Path.of("/proc/missing");
+
+        assertThat(RealDisk.translateWriteFailure("a", unknown, full)).isInstanceOf(NoSpaceLeftException.class);
+        assertThat(RealDisk.translateWriteFailure("a", unknown, directory))
+                .isExactlyInstanceOf(FileSystemException.class);
+        assertThat(RealDisk.translateWriteFailure("a", new IOException("Input/output error"), full))
+                .isExactlyInstanceOf(FileSystemException.class);
+        assertThat(RealDisk.translateWriteFailure("a", new NoSuchFileException("quota exceeded"), full))
+                .isInstanceOf(NoSuchFileException.class);
+    }
 
     @Test
     void distinguishesAFullDiskFromOtherFailures() {

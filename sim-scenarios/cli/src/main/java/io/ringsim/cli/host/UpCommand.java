@@ -3,7 +3,6 @@ package io.ringsim.cli.host;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
-import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cql.server.Passwords;
@@ -17,6 +16,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
 import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.server.LoopbackAdmin;
+import io.ringsim.storage.disk.SystemErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -277,7 +277,7 @@ public final class UpCommand implements Callable<Integer> {
      * the exception already has one.
      */
     static String describe(IOException failure, @Nullable Path directory) {
-        if (IoErrors.isDiskFull(failure)) {
+        if (SystemErrors.isDiskFull(failure)) {
             return Objects.toString(directory, "the temporary directory")
                     + ": no space left on the disk; free some space, or choose another --directory";
         }

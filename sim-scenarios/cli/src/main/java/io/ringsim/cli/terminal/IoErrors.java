@@ -1,5 +1,6 @@
 package io.ringsim.cli.terminal;
 
+import io.ringsim.storage.disk.SystemErrors;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.SocketException;
@@ -8,7 +9,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Describes an I/O error in one sentence, with a remedy that fits its cause. */
 public final class IoErrors {
@@ -29,12 +29,6 @@ public final class IoErrors {
         return (hasReason ? message : message + ": " + reason) + "; " + remedy(cause);
     }
 
-    /** Returns whether the disk or a quota is full. Java has no exception for this, only the text of Unix or Windows. */
-    public static boolean isDiskFull(Throwable failure) {
-        return Stream.of("no space left", "not enough space", "quota exceeded")
-                .anyMatch(reason(failure).toLowerCase(Locale.ROOT)::contains);
-    }
-
     private static String reason(Throwable cause) {
         if (cause instanceof AccessDeniedException) {
             return "permission denied";
@@ -50,7 +44,7 @@ public final class IoErrors {
     }
 
     private static String remedy(Throwable cause) {
-        if (isDiskFull(cause)) {
+        if (SystemErrors.isDiskFull(cause)) {
             return "free some space, or write to another disk";
         }
         if (cause instanceof BindException) {

@@ -2,6 +2,7 @@ package io.ringsim.cli.terminal;
 
 import io.ringsim.input.BadInputException;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.storage.disk.SystemErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -31,7 +32,7 @@ public final class Ports {
             var reason = String.valueOf(failure.getMessage());
             throw new UncheckedIOException(
                     "cannot listen on " + host + ":" + port + " (" + reason + "); "
-                            + (reason.contains("in use")
+                            + (SystemErrors.inEnglish(reason).contains("in use")
                                     ? "choose another " + setting + ", or stop the process that uses the port"
                                     : "use an address of this machine and a port above 1023"),
                     failure);
