@@ -136,6 +136,11 @@ public final class Commands {
 
     /** Runs a command line and returns its exit code. */
     public static int execute(Shell shell, String... args) {
+        try {
+            UndecodedInput.reject(List.of(args));
+        } catch (BadInputException undecoded) {
+            return CommandFailures.reportBadInput(undecoded, "ringsim", shell);
+        }
         CommandLine commandLine = commandLine(shell, commandsFor(args), args);
         int exitCode = args.length == 0 ? commandLine.execute("--help") : commandLine.execute(args);
         commandLine.getOut().flush();
@@ -280,6 +285,7 @@ public final class Commands {
             jars.addAll(level.matchedOptionValue(PluginJars.OPTION, List.<Path>of()));
         }
         try {
+            UndecodedInput.reject(parsed.expandedArgs()); // picocli decodes an @file as leniently as the JVM
             return PluginJars.run(jars, () -> new CommandLine.RunLast().execute(parsed));
         } catch (BadInputException badInput) {
             return CommandFailures.reportBadInput(badInput, parsed.commandSpec().name(), shell);

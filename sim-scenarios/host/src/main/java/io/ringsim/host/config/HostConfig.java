@@ -126,6 +126,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
                     file.toString(), "has too long a chain of substitutions", "write the values themselves", longChain);
         }
         var problems = new Problems();
+        checkDecoded(file, resolved.getConfig(ROOT), problems);
         // Reading a key records its problems, so every key is read before throwIfAny() reports them together.
         var keys = new HostKeys(file, resolved.getConfig(ROOT), problems);
         var settings = keys.settings();
@@ -172,6 +173,18 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
                     "a host sets " + HostKeys.TRANSPORT + " and " + ARTERY_TLS + " itself",
                     "remove them, and set " + ROOT + ".internode-tls, which covers messages and streamed files"));
         }
+    }
+
+    /** The JVM replaces the bytes of an environment variable or a system property that the locale cannot decode. */
+    private static void checkDecoded(Path file, Config keys, Problems problems) {
+        keys.entrySet().stream()
+                .filter(key -> String.valueOf(key.getValue().unwrapped()).contains("\uFFFD"))
+                .map(key -> ROOT + "." + key.getKey() + " has bytes that the JVM could not decode")
+                .sorted()
+                .forEach(problem -> problems.add(Problem.error(
+                        file.toString(),
+                        problem,
+                        "write it in UTF-8, and set a UTF-8 locale, such as LC_ALL=C.UTF-8")));
     }
 
     private static void warnOfDowningSettings(
