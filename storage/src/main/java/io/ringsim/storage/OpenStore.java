@@ -221,13 +221,12 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onDefineTables(LocalStore.DefineTables define) {
-        Runnable changeTables = () -> engine.tables()
-                .define(
-                        this::retryFailedRecordWrite,
-                        define.dropped(),
-                        define.tables(),
-                        replyingApplied(define.replyTo()));
-        snapshots.takeAutomatic(define.snapshots(), changeTables);
+        snapshots.takeAutomatic(define.snapshots(), warnings -> {
+            Io.Outcome<Long> reply = Io.Outcome.of(
+                    bytes -> define.replyTo().tell(new LocalStore.Applied(warnings)),
+                    replyingRefused(define.replyTo()));
+            engine.tables().define(this::retryFailedRecordWrite, define.dropped(), define.tables(), reply);
+        });
         return Behaviors.same();
     }
 
@@ -253,10 +252,6 @@ final class OpenStore {
         Probe.VOTE_SYNCED.reachIf(newRecord.metadata().vote().promised().isPresent());
         unsavedRecord = null;
         return true;
-    }
-
-    private static Io.Outcome<Long> replyingApplied(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        return Io.Outcome.of(bytes -> replyTo.tell(new LocalStore.Applied()), replyingRefused(replyTo));
     }
 
     private static Consumer<IOException> replyingRefused(ActorRef<? super LocalStore.Refused> replyTo) {

@@ -12,6 +12,8 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
+import io.ringsim.storage.disk.NoSpaceLeftException;
+import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.table.Io;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,9 @@ final class SnapshotHandlers {
 
     /** The interval of the search for expired snapshots, as in Cassandra's {@code SnapshotManager}. */
     private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(1);
+
+    /** The space that the files of even the smallest SSTable take, with a margin. */
+    private static final long SSTABLE_OVERHEAD_BYTES = 64 << 10;
 
     private final Storage.Setup setup;
     private final StorageEngine engine;
@@ -67,10 +73,11 @@ final class SnapshotHandlers {
             take.replyTo().tell(Snapshots.NO_TABLE);
             return Behaviors.same();
         }
-        flushAndTake(
-                take.spec(),
-                take.ttl(),
-                DiskOutcomes.replyingTo(take.replyTo(), Maintenance.Done::new, DiskOutcomes::toFailure));
+        Io.Outcome<Long> reply =
+                DiskOutcomes.replyingTo(take.replyTo(), Maintenance.Done::new, DiskOutcomes::toFailure);
+        Consumer<Long> link =
+                flushed -> io.run(Io.TaskQueue.FLUSH, () -> writeSnapshot(take.spec(), take.ttl()), reply);
+        engine.tables().flushForSnapshot(tablesOf(take.spec()), Io.Outcome.of(link, reply::failed));
         return Behaviors.same();
     }
 
@@ -122,63 +129,95 @@ final class SnapshotHandlers {
     }
 
     /**
-     * Takes the automatic snapshots of a schema change one at a time, and then runs {@code drop}. A snapshot that fails
-     * is only logged, and does not prevent the drop. A configured TTL of zero disables automatic snapshots.
+     * Takes the automatic snapshots of a schema change one at a time, and then passes the warnings for the client to
+     * {@code drop}. A snapshot that fails does not prevent the drop. A configured TTL of zero disables automatic snapshots.
      *
      * @param specs one snapshot for each table whose data is about to be deleted
      */
-    void takeAutomatic(List<Snapshots.Spec> specs, Runnable drop) {
+    void takeAutomatic(List<Snapshots.Spec> specs, Consumer<List<String>> drop) {
         if (specs.isEmpty() || setup.settings().autoSnapshot().ttl().isZero()) {
-            drop.run();
+            drop.accept(List.of());
+        } else {
+            takeNext(specs.iterator(), new ArrayList<>(), drop);
+        }
+    }
+
+    private void takeNext(Iterator<Snapshots.Spec> specs, List<String> warnings, Consumer<List<String>> drop) {
+        if (!specs.hasNext()) {
+            warnings.forEach(LOG::warn);
+            drop.accept(List.copyOf(warnings));
             return;
         }
-        var spec = specs.get(0);
-        Runnable next = () -> takeAutomatic(specs.subList(1, specs.size()), drop);
-        Consumer<IOException> skip = reason -> {
-            LOG.warn(
-                    "{} deletes {} without a snapshot: {}",
-                    spec.node(),
-                    tablesOf(spec).get(0),
-                    reason.getMessage());
-            next.run();
+        var spec = specs.next();
+        Consumer<Optional<String>> next = warning -> {
+            warning.ifPresent(warnings::add);
+            takeNext(specs, warnings, drop);
         };
-        Consumer<Boolean> proceed = isNeeded -> {
-            if (isNeeded) {
-                flushAndTake(spec, setup.settings().autoSnapshot().ttl(), Io.Outcome.of(bytes -> next.run(), skip));
+        Consumer<IOException> fail = reason -> next.accept(Optional.of(spec.node() + " deletes " + nameOfTable(spec)
+                + " without a snapshot, so this cannot be undone there: " + reason.getMessage()));
+        Consumer<Optional<IOException>> link = flushFailure ->
+                io.run(Io.TaskQueue.FLUSH, () -> writeAutomatic(spec, flushFailure), Io.Outcome.of(next, fail));
+        Io.Outcome<Long> flushed =
+                Io.Outcome.of(bytes -> link.accept(Optional.empty()), failure -> link.accept(Optional.of(failure)));
+        Consumer<Boolean> proceed = hasData -> {
+            if (hasData) {
+                engine.tables().flushForSnapshot(tablesOf(spec), flushed);
             } else {
-                next.run();
+                next.accept(Optional.empty());
             }
         };
-        io.run(Io.TaskQueue.FLUSH, () -> needsAutoSnapshot(spec), Io.Outcome.of(proceed, skip));
+        io.run(Io.TaskQueue.FLUSH, () -> prepareFlush(spec), Io.Outcome.of(proceed, fail));
+    }
+
+    /** Releases as much of the reserve as the flush of a table needs and may have. Returns whether the table has data. */
+    private boolean prepareFlush(Snapshots.Spec spec) throws IOException {
+        var table = engine.tables().find(tablesOf(spec).getFirst());
+        long unflushedBytes = table.map(TableStore::memtableBytes).orElse(0L);
+        if (unflushedBytes > 0 && Reserve.exists(setup.disk())) {
+            try {
+                Reserve.useHalf(setup.disk(), () -> {
+                    if (setup.disk().freeBytesForSSTable() < unflushedBytes + SSTABLE_OVERHEAD_BYTES) {
+                        throw new NoSpaceLeftException(SnapshotFiles.ROOT);
+                    }
+                });
+            } catch (NoSpaceLeftException full) {
+                // The SSTable may still fit, because it is compressed.
+            }
+        }
+        return unflushedBytes + table.map(TableStore::diskBytes).orElse(0L) != 0;
     }
 
     /**
-     * Returns whether the table has data and the snapshot does not exist yet.
-     *
-     * @throws IOException if the disk is nearly full, because a snapshot would keep the drop from freeing any space
+     * Writes an automatic snapshot, unless an earlier attempt of the drop has, and returns the warning for the client. A
+     * store with a reserve links its SSTables even if the flush has found no space.
      */
-    private boolean needsAutoSnapshot(Snapshots.Spec spec) throws IOException {
-        var table = engine.tables().find(tablesOf(spec).get(0));
-        boolean hasData =
-                table.isPresent() && table.get().diskBytes() + table.get().memtableBytes() != 0;
-        if (!hasData || files.exists(spec.name())) {
-            return false;
+    private Optional<String> writeAutomatic(Snapshots.Spec spec, Optional<IOException> flushFailure)
+            throws IOException {
+        var disk = setup.disk();
+        var rules = setup.settings().autoSnapshot();
+        if (flushFailure.isPresent() && !(flushFailure.get() instanceof NoSpaceLeftException && Reserve.exists(disk))) {
+            throw flushFailure.get();
         }
-        long free = setup.disk().freeBytesForSSTable();
-        if (free <= setup.settings().autoSnapshot().minFreeBytes()) {
-            throw new IOException("the disk is nearly full, with " + Amounts.bytes(free) + " free");
+        if (!files.exists(spec.name())) {
+            Reserve.useThreeQuarters(disk, () -> writeSnapshot(spec, rules.ttl()));
         }
-        return true;
+        long free = disk.freeBytes();
+        if (flushFailure.isEmpty() && free >= rules.warnBelowBytes()) {
+            return Optional.empty();
+        }
+        return Optional.of(spec.node() + " is short of disk space, with " + Amounts.bytes(free) + " free, and keeps "
+                + nameOfTable(spec) + " in a snapshot for " + Amounts.duration(rules.ttl())
+                + (flushFailure.isPresent() ? ", but without the latest writes, which it could not flush" : "")
+                + ". To free the space, run on its host: ringsim admin clear-snapshot " + spec.node() + " --tag "
+                + spec.name());
+    }
+
+    private static String nameOfTable(Snapshots.Spec spec) {
+        return tablesOf(spec).getFirst().withoutIncarnation().toString();
     }
 
     private static List<TableId> tablesOf(Snapshots.Spec spec) {
         return spec.schema().metadata().stream().map(TableMetadata::id).toList();
-    }
-
-    /** Flushes the tables of a snapshot, and then writes the snapshot. Completes with its size in bytes. */
-    private void flushAndTake(Snapshots.Spec spec, Duration ttl, Io.Outcome<Long> then) {
-        Consumer<Long> link = flushed -> io.run(Io.TaskQueue.FLUSH, () -> writeSnapshot(spec, ttl), then);
-        engine.tables().flushForSnapshot(tablesOf(spec), Io.Outcome.of(link, then::failed));
     }
 
     private long writeSnapshot(Snapshots.Spec spec, Duration ttl) throws IOException {

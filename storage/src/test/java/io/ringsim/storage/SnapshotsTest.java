@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Cell;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
+import io.ringsim.data.Row;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Keyspace;
@@ -19,6 +23,8 @@ import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
+import io.ringsim.storage.commitlog.CommitLogSettings;
+import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.WholeFiles;
 import io.ringsim.storage.engine.EngineSettings;
@@ -30,6 +36,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -106,7 +113,7 @@ class SnapshotsTest {
                 BATCH.withAutoSnapshot(new EngineSettings.AutoSnapshot(Duration.ofDays(1), small.freeBytes())));
         world.apply(store, 0, ROWS);
 
-        drop(store);
+        assertThat(warningsOfDrop(store)).singleElement().asString().contains("short of disk space");
 
         assertThat(snapshots(store)).hasSize(1);
     }
@@ -151,13 +158,80 @@ class SnapshotsTest {
     }
 
     @Test
-    void aDropOnANearlyFullDiskSkipsTheSnapshot() throws IOException {
+    void aDropOnANearlyFullDiskKeepsItsSnapshotUntilItExpiresAndNamesTheCommandThatClearsIt() throws IOException {
         var store = storeWithRows(
-                BATCH.withAutoSnapshot(new EngineSettings.AutoSnapshot(Duration.ofDays(1), disk.freeBytes())));
+                BATCH.withAutoSnapshot(new EngineSettings.AutoSnapshot(Duration.ofMinutes(10), disk.freeBytes())));
+
+        assertThat(warningsOfDrop(store)).singleElement().asString().endsWith("clear-snapshot n1 --tag monday");
+
+        disk.faults().noSpaceAbove(disk.usedBytes());
+        world.simulation().runFor(Duration.ofMinutes(9));
+        assertThat(snapshots(store)).hasSize(1);
+    }
+
+    @Test
+    void aTtlOfZeroTakesNoSnapshotAndGivesNoWarning() {
+        var store =
+                storeWithRows(BATCH.withAutoSnapshot(new EngineSettings.AutoSnapshot(Duration.ZERO, Long.MAX_VALUE)));
 
         drop(store);
 
         assertThat(snapshots(store)).isEmpty();
+    }
+
+    @Test
+    void aDropOnAFullDiskFlushesAndLinksWithTheReserve() throws IOException {
+        Reserve.fill(disk, 1 << 20);
+        var store = storeWithRows(BATCH);
+        disk.faults().noSpaceAbove(disk.usedBytes());
+
+        drop(store);
+
+        assertThat(rowsOfSnapshot(store)).isEqualTo(ROWS);
+    }
+
+    @Test
+    void aDropThatHasNoSpaceToFlushKeepsTheSSTablesAndSaysWhatIsMissing() throws IOException {
+        Reserve.fill(disk, 256 << 10);
+        var store = storeWithRows(EngineSettings.defaults()
+                .withCommitLog(CommitLogSettings.simulated().withSegmentSize(1 << 20))
+                .withSync(SyncMode.batch()));
+        world.ask(store, Maintenance.Flush::new);
+        var value = new byte[256 << 10];
+        new Random(1).nextBytes(value);
+        var row = Row.of(Bytes.utf8("row"), Cell.live(Bytes.utf8("value"), 1, Bytes.wrap(value)));
+        var write = Mutation.of(TABLE, Partition.of(StoreWorld.key(ROWS), row));
+        assertThat(world.ask(store, replyTo -> new LocalStore.Apply(write, replyTo)))
+                .isEqualTo(new LocalStore.Applied());
+        disk.faults().noSpaceAbove(disk.usedBytes());
+
+        assertThat(warningsOfDrop(store))
+                .singleElement()
+                .asString()
+                .contains("without the latest writes", "clear-snapshot");
+
+        assertThat(rowsOfSnapshot(store)).isEqualTo(ROWS);
+    }
+
+    /** Copies the snapshot to another store, and counts the rows that it gets. */
+    private long rowsOfSnapshot(ActorRef<LocalStore.Command> store) throws IOException {
+        assertThat(snapshots(store)).hasSize(1);
+        var copy = SimulatedDisk.empty();
+        copyDirectory(SnapshotFiles.ROOT + "/", copy);
+        var other = world.rows(copy, BATCH);
+        assertThat(load(other, ALL)).isInstanceOf(Maintenance.Done.class);
+        return world.count(other, 0, ROWS);
+    }
+
+    private void copyDirectory(String directory, SimulatedDisk to) throws IOException {
+        for (var name : disk.list(directory.substring(0, directory.length() - 1))) {
+            var path = directory + name;
+            if (name.endsWith("/")) {
+                copyDirectory(path, to);
+            } else {
+                WholeFiles.write(to, path, WholeFiles.read(disk, path, 0, 1 << 20, "none"));
+            }
+        }
     }
 
     private ActorRef<LocalStore.Command> storeWithRows(EngineSettings settings) {
@@ -167,10 +241,14 @@ class SnapshotsTest {
     }
 
     private void drop(ActorRef<LocalStore.Command> store) {
-        assertThat(world.ask(
-                        store,
-                        replyTo -> new LocalStore.DefineTables(List.of(SPEC), List.of(TABLE), List.of(), replyTo)))
-                .isEqualTo(new LocalStore.Applied());
+        assertThat(warningsOfDrop(store)).isEmpty();
+    }
+
+    private List<String> warningsOfDrop(ActorRef<LocalStore.Command> store) {
+        var outcome = world.ask(
+                store, replyTo -> new LocalStore.DefineTables(List.of(SPEC), List.of(TABLE), List.of(), replyTo));
+        assertThat(outcome).isInstanceOf(LocalStore.Applied.class);
+        return ((LocalStore.Applied) outcome).warnings();
     }
 
     private Object take(ActorRef<LocalStore.Command> store, Duration ttl) {

@@ -25,11 +25,18 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
      * The write achieved its consistency level.
      *
      * @param replicas the replicas that had acknowledged the write at that point, sorted by name
+     * @param warnings the replicas' warnings about the snapshot before a truncation; empty for other writes
      */
-    record Written(List<NodeId> replicas) implements WriteOutcome {
-        /** Creates the outcome with an immutable copy of the list. */
+    record Written(List<NodeId> replicas, List<String> warnings) implements WriteOutcome {
+        /** Creates the outcome with immutable copies of the lists. */
         public Written {
             replicas = List.copyOf(replicas);
+            warnings = List.copyOf(warnings);
+        }
+
+        /** Creates an outcome without warnings. */
+        public Written(List<NodeId> replicas) {
+            this(replicas, List.of());
         }
 
         @Override

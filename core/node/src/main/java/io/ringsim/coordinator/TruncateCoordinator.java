@@ -50,11 +50,13 @@ record TruncateCoordinator(
                     .filter(member -> !changed.late().contains(member))
                     .sorted()
                     .toList();
-            return writtenOrTimedOut(applied);
+            return applied.size() == members.size()
+                    ? new WriteOutcome.Written(applied, changed.warnings())
+                    : timedOut(applied.size());
         }
         if (outcome instanceof SchemaOutcome.TimedOut) {
             // The change may still take effect, but no member is known to have applied it.
-            return writtenOrTimedOut(/* applied= */ List.of());
+            return timedOut(/* applied= */ 0);
         }
         if (outcome instanceof SchemaOutcome.Unavailable unavailable) {
             // If a majority of the voters responded, the change failed because too few could store their votes.
@@ -67,11 +69,8 @@ record TruncateCoordinator(
         return failed(((SchemaOutcome.Refused) outcome).reason());
     }
 
-    private WriteOutcome writtenOrTimedOut(List<NodeId> applied) {
-        return applied.size() == members.size()
-                ? new WriteOutcome.Written(applied)
-                : new WriteOutcome.WriteTimedOut(
-                        ConsistencyLevel.ALL, applied.size(), members.size(), WriteType.SIMPLE);
+    private WriteOutcome timedOut(int applied) {
+        return new WriteOutcome.WriteTimedOut(ConsistencyLevel.ALL, applied, members.size(), WriteType.SIMPLE);
     }
 
     /** Returns a failure that no member has acknowledged, and attributes the reason to this node. */

@@ -120,8 +120,15 @@ public sealed interface MetadataMessage extends WireMessage {
         }
     }
 
-    /** Reports that the sender serves all entries up to this epoch. */
-    record Applied(long epoch) implements MetadataMessage {}
+    /**
+     * Reports that the sender serves all entries up to this epoch.
+     *
+     * @param warnings the sender's recent warnings, because it may serve an entry before it is asked to acknowledge it
+     */
+    record Applied(long epoch, List<Warning> warnings) implements MetadataMessage {}
+
+    /** A warning for the client about the entries from one epoch to another, inclusive, which a node applied at once. */
+    record Warning(long firstEpoch, long lastEpoch, String text) {}
 
     /**
      * Asks a replica to confirm an epoch for a progress barrier, after catching up if necessary.

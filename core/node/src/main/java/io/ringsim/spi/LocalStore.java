@@ -57,7 +57,12 @@ public interface LocalStore {
 
     sealed interface ApplyOutcome extends DeadLetterSuppression permits Applied, Refused {}
 
-    record Applied() implements ApplyOutcome {}
+    /** The request has succeeded. Only the automatic snapshots of {@link DefineTables} give warnings for the client. */
+    record Applied(List<String> warnings) implements ApplyOutcome {
+        public Applied() {
+            this(List.of());
+        }
+    }
 
     /** The store rejected or failed the request. A failed write may nevertheless appear after a crash. */
     record Refused(Rejection reason) implements ApplyOutcome, ReadOutcome {

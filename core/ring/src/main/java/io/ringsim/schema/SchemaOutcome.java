@@ -13,11 +13,18 @@ public sealed interface SchemaOutcome {
      *
      * @param now the schema after the change
      * @param late the nodes that did not apply the change before the timeout; they receive it later
+     * @param warnings the nodes' warnings about the snapshots of dropped and truncated tables
      */
-    record Changed(Schema now, SortedSet<NodeId> late) implements SchemaOutcome {
-        /** Creates the outcome with an immutable copy of the set. */
+    record Changed(Schema now, SortedSet<NodeId> late, List<String> warnings) implements SchemaOutcome {
+        /** Creates the outcome with immutable copies of the collections. */
         public Changed {
             late = Collections.unmodifiableSortedSet(new TreeSet<>(late));
+            warnings = List.copyOf(warnings);
+        }
+
+        /** Creates an outcome without warnings. */
+        public Changed(Schema now, SortedSet<NodeId> late) {
+            this(now, late, List.of());
         }
     }
 

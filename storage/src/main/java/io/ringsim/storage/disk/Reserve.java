@@ -81,6 +81,11 @@ public final class Reserve {
         use(disk, write, FILE_COUNT / 2);
     }
 
+    /** Runs a write as {@link #use} does, but keeps a quarter of the reserve. For the snapshot before a drop. */
+    public static void useThreeQuarters(Disk disk, Write write) throws IOException {
+        use(disk, write, FILE_COUNT / 4);
+    }
+
     private static void use(Disk disk, Write write, int filesKept) throws IOException {
         while (true) {
             try {

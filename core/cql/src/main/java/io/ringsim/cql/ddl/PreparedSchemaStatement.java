@@ -139,14 +139,14 @@ public record PreparedSchemaStatement(
             throw new CqlError(
                     new WriteTimeout(timeout.reason(), QUORUM, timeout.received(), timeout.required(), "CAS"));
         }
+        var changed = (SchemaOutcome.Changed) outcome;
         boolean isStreaming = statement instanceof Statement.AlterKeyspace alter
-                && ((SchemaOutcome.Changed) outcome)
-                        .now()
+                && changed.now()
                         .keyspace(alter.name())
                         .filter(KeyspaceDefinition::isChangingReplication)
                         .isPresent();
         return new StatementStep.Done(
-                isStreaming ? change.response().withWarnings(List.of(STREAMING_WARNING)) : change.response());
+                change.response().withWarnings(isStreaming ? List.of(STREAMING_WARNING) : changed.warnings()));
     }
 
     private SchemaChange computeChange(Schema from, long micros, Optional<Login> login) {

@@ -63,10 +63,10 @@ public final class StatementPlanner {
     private static Prepared planTruncate(CqlTable table) {
         return request -> new StatementStep.Ask<>(
                 WriteOutcome.class, replyTo -> new ClientCommand.Truncate(table.id(), replyTo), outcome -> {
-                    if (!(outcome instanceof WriteOutcome.Written)) {
+                    if (!(outcome instanceof WriteOutcome.Written written)) {
                         throw ConsistencyCodes.toError(outcome, request::addressOf);
                     }
-                    return new StatementStep.Done(CqlResponse.VOID);
+                    return new StatementStep.Done(CqlResponse.VOID.withWarnings(written.warnings()));
                 });
     }
 

@@ -3,10 +3,12 @@ package io.ringsim.node.log;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataMessage.Commit;
 import io.ringsim.node.log.MetadataProposer.PushTimedOut;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.NodeId;
+import io.ringsim.schema.SchemaOutcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,11 +27,12 @@ final class EntryPushes {
      *     verify that {@code late} omits none of them
      */
     private record Push(
-            long epoch,
+            ClusterMetadata entry,
             SortedSet<NodeId> waitingFor,
             SortedSet<NodeId> late,
             SortedSet<NodeId> unconfirmed,
-            Consumer<SortedSet<NodeId>> onEnd) {}
+            SortedMap<NodeId, List<String>> warnings,
+            Consumer<SchemaOutcome.Changed> onEnd) {}
 
     private final MetadataLog.Setup setup;
     private final SortedMap<Long, Push> pushes = new TreeMap<>();
@@ -42,21 +45,28 @@ final class EntryPushes {
      * Sends the entry to the nodes.
      *
      * @param number a unique number, which identifies the push and its timer
-     * @param onEnd receives the nodes that went down or timed out, once all others serve the entry
+     * @param onEnd receives the outcome once all nodes serve the entry, went down or timed out
      */
-    void start(long number, ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> onEnd) {
-        pushes.put(number, new Push(entry.epoch(), new TreeSet<>(nodes), new TreeSet<>(), new TreeSet<>(nodes), onEnd));
+    void start(long number, ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SchemaOutcome.Changed> onEnd) {
+        pushes.put(
+                number,
+                new Push(entry, new TreeSet<>(nodes), new TreeSet<>(), new TreeSet<>(nodes), new TreeMap<>(), onEnd));
         nodes.forEach(node -> setup.send(node, new Commit(entry, /* acknowledge= */ true)));
         setup.mailbox()
                 .startSingleTimer(
                         new PushTimedOut(number), setup.settings().requests().rangeRequestTimeout());
     }
 
-    void onApplied(NodeId node, long epoch) {
+    void onApplied(NodeId node, MetadataMessage.Applied applied) {
         for (var push : pushes.values()) {
-            if (push.epoch() <= epoch) {
+            long epoch = push.entry().epoch();
+            if (epoch <= applied.epoch()) {
                 push.waitingFor().remove(node);
                 push.unconfirmed().remove(node);
+                var warnings = applied.warnings().stream()
+                        .filter(warning -> warning.firstEpoch() <= epoch && epoch <= warning.lastEpoch())
+                        .map(MetadataMessage.Warning::text);
+                push.warnings().putIfAbsent(node, warnings.toList());
             }
         }
         endCompletedPushes();
@@ -93,8 +103,11 @@ final class EntryPushes {
                         push.late().containsAll(push.unconfirmed()),
                         "%s lack epoch %s",
                         push.unconfirmed(),
-                        push.epoch());
-                push.onEnd().accept(areAllReported ? push.late() : push.unconfirmed());
+                        push.entry().epoch());
+                var late = areAllReported ? push.late() : push.unconfirmed();
+                var warnings =
+                        push.warnings().values().stream().flatMap(List::stream).toList();
+                push.onEnd().accept(new SchemaOutcome.Changed(push.entry().schema(), late, warnings));
             }
         }
     }

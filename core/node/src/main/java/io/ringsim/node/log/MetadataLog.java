@@ -39,6 +39,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.Snapshots;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,9 @@ public final class MetadataLog {
 
     /** How long a starting node tries to catch up before it continues, because the peers that are ahead may be down. */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The number of later entries for which a warning is kept. */
+    private static final int WARNING_EPOCHS = 16;
 
     /** A message for the metadata log of a node. */
     public interface Event {}
@@ -229,6 +233,9 @@ public final class MetadataLog {
 
     /** The epoch that each peer waits for this node to serve. */
     private final SortedMap<NodeId, Long> unacknowledgedCommits = new TreeMap<>();
+
+    /** The store's warnings about the latest entries, for the clients that requested them. */
+    private final List<MetadataMessage.Warning> warnings = new ArrayList<>();
 
     /** The epoch that each peer's progress barrier waits for. */
     private final SortedMap<NodeId, Long> awaitedEpochs = new TreeMap<>();
@@ -402,7 +409,7 @@ public final class MetadataLog {
             setup.owner().onOldCopyServed(restored.asMissingOn(peer));
             maybeSave();
         } else if (message instanceof Applied applied) {
-            pushes.onApplied(peer, applied.epoch());
+            pushes.onApplied(peer, applied);
         } else if (message instanceof Agreed agreed) {
             if (agreed.version().equals(local.schemaVersion())) {
                 setup.owner().onSchemaAgreement(agreed.nodes());
@@ -651,6 +658,9 @@ public final class MetadataLog {
         if (outcome instanceof LocalStore.Refused refused) {
             onStoreFailed("apply", refused.reason().toString());
         } else {
+            for (var text : ((LocalStore.Applied) outcome).warnings()) {
+                warnings.add(new MetadataMessage.Warning(servedEpoch + 1, entry.epoch(), text));
+            }
             onServed(entry);
             applyEntries();
         }
@@ -675,10 +685,13 @@ public final class MetadataLog {
     private void maybeAcknowledge() {
         for (var commit : unacknowledgedCommits.entrySet()) {
             if (commit.getValue() <= servedEpoch) {
-                setup.send(commit.getKey(), new Applied(servedEpoch));
+                setup.send(commit.getKey(), new Applied(servedEpoch, List.copyOf(warnings)));
             }
         }
         unacknowledgedCommits.values().removeIf(epoch -> epoch <= servedEpoch);
+        if (unacknowledgedCommits.isEmpty()) {
+            warnings.removeIf(warning -> warning.lastEpoch() < servedEpoch - WARNING_EPOCHS);
+        }
 
         for (var wait : awaitedEpochs.entrySet()) {
             if (wait.getValue() <= servedEpoch && !regainedRanges.hasFailed()) {

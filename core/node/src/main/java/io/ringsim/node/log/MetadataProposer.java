@@ -28,7 +28,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -382,8 +381,8 @@ final class MetadataProposer {
         }
     }
 
-    /** Sends a chosen entry to the nodes. {@code onEnd} receives the nodes that did not serve the entry in time. */
-    void push(ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> onEnd) {
+    /** Sends a chosen entry to the nodes. {@code onEnd} learns which nodes did not serve the entry in time. */
+    void push(ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SchemaOutcome.Changed> onEnd) {
         sequenceNumber++;
         pushes.start(sequenceNumber, entry, nodes, onEnd);
     }

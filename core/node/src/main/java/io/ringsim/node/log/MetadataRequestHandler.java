@@ -82,12 +82,12 @@ final class MetadataRequestHandler {
      * uses the entry's topology.
      */
     private void replyWhenServed(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
-        proposer.push(entry, List.of(self), late -> replyTo.tell(outcomeOfSaving(entry, late)));
+        proposer.push(entry, List.of(self), changed -> replyTo.tell(outcomeOfSaving(entry, changed)));
     }
 
-    private SchemaOutcome outcomeOfSaving(ClusterMetadata entry, SortedSet<NodeId> late) {
+    private SchemaOutcome outcomeOfSaving(ClusterMetadata entry, SchemaOutcome.Changed changed) {
         return isFollowed(entry)
-                ? new SchemaOutcome.Changed(entry.schema(), late)
+                ? changed
                 : new SchemaOutcome.TimedOut(
                         /* required= */ 1,
                         /* received= */ 0,
@@ -130,7 +130,7 @@ final class MetadataRequestHandler {
             replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
         } else {
             Probe.SCHEMA_CHANGE_OUTDATED.reach();
-            proposer.push(entry, List.of(self), late -> replyTo.tell(new SchemaOutcome.Outdated(entry.schema())));
+            proposer.push(entry, List.of(self), changed -> replyTo.tell(new SchemaOutcome.Outdated(entry.schema())));
         }
     }
 
@@ -138,9 +138,9 @@ final class MetadataRequestHandler {
     void publish(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
         var nodes = new TreeSet<>(local.knowledge().up());
         nodes.add(self);
-        proposer.push(entry, nodes, late -> {
-            announceAgreement(entry, nodes, late);
-            replyTo.tell(new SchemaOutcome.Changed(entry.schema(), late));
+        proposer.push(entry, nodes, changed -> {
+            announceAgreement(entry, nodes, changed.late());
+            replyTo.tell(changed);
         });
     }
 

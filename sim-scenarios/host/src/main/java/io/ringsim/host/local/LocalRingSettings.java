@@ -67,7 +67,7 @@ final class LocalRingSettings {
                 // An application's tests must fail where Cassandra would.
                 .withTombstoneFailureThreshold(CoordinatorSettings.CASSANDRA_TOMBSTONE_THRESHOLD);
         // Tests truncate their tables all the time, and the disks are usually in memory.
-        var noSnapshots = new EngineSettings.AutoSnapshot(/* ttl= */ Duration.ZERO, /* minFreeBytes= */ 0);
+        var noSnapshots = new EngineSettings.AutoSnapshot(/* ttl= */ Duration.ZERO, /* warnBelowBytes= */ 0);
         return new Tuning(
                 EngineSettings.simulated()
                         .withCommitLog(commitLog)
