@@ -15,8 +15,11 @@ import java.util.List;
  * the client continues.
  */
 record AlterReply(ActorRef<Node.Command> node, List<String> keyspaces, ActorRef<? super SchemaOutcome> replyTo) {
-    /** Half of the request timeout of Cassandra's Java driver. */
-    private static final Duration WAIT_MAX = Duration.ofSeconds(1);
+    /**
+     * The time from the request to the reply, unless the commit takes longer. By default, Cassandra's Java driver times out
+     * after 2 s, of which it spends 1 s waiting for further schema events, and some more on refreshing its metadata.
+     */
+    private static final Duration WAIT_MAX = Duration.ofMillis(300);
 
     private enum TimedOut {
         INSTANCE
@@ -33,21 +36,29 @@ record AlterReply(ActorRef<Node.Command> node, List<String> keyspaces, ActorRef<
                 .toList();
         return altered.isEmpty()
                 ? change.replyTo()
-                : context.spawnAnonymous(
-                        new AlterReply(context.getSelf(), altered, change.replyTo()).awaitingOutcome());
+                : context.spawnAnonymous(new AlterReply(context.getSelf(), altered, change.replyTo()).start());
     }
 
-    private Behavior<Object> awaitingOutcome() {
-        return Behaviors.setup(context -> Behaviors.receive(Object.class)
+    private Behavior<Object> start() {
+        return Behaviors.withTimers(timers -> {
+            timers.startSingleTimer(TimedOut.INSTANCE, WAIT_MAX);
+            return Behaviors.setup(this::awaitingOutcome);
+        });
+    }
+
+    private Behavior<Object> awaitingOutcome(ActorContext<Object> context) {
+        return Behaviors.receive(Object.class)
                 .onMessage(SchemaOutcome.Changed.class, changed -> isChanging(changed.now()), changed -> {
                     node.tell(new Node.Watch(context.getSelf()));
-                    return Behaviors.withTimers(timers -> {
-                        timers.startSingleTimer(TimedOut.INSTANCE, WAIT_MAX);
-                        return awaitingFinish(changed);
-                    });
+                    return awaitingFinish(changed);
                 })
                 .onMessage(SchemaOutcome.class, this::reply)
-                .build());
+                .onMessageEquals(
+                        TimedOut.INSTANCE,
+                        () -> Behaviors.receive(Object.class)
+                                .onMessage(SchemaOutcome.class, this::reply)
+                                .build())
+                .build();
     }
 
     private Behavior<Object> awaitingFinish(SchemaOutcome.Changed started) {
@@ -55,7 +66,7 @@ record AlterReply(ActorRef<Node.Command> node, List<String> keyspaces, ActorRef<
                 .onMessage(
                         Node.State.class,
                         state -> hasFinished(state, started.now())
-                                ? reply(new SchemaOutcome.Changed(state.schema(), started.late()))
+                                ? reply(new SchemaOutcome.Changed(state.schema(), started.late(), started.warnings()))
                                 : Behaviors.same())
                 .onMessageEquals(TimedOut.INSTANCE, () -> reply(started))
                 .build();

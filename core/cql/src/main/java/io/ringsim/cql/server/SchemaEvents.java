@@ -45,7 +45,10 @@ final class SchemaEvents {
         for (var keyspace : after.schema().keyspaces()) {
             var name = keyspace.keyspace().name();
             var previous = before.schema().keyspace(name);
-            if (previous.isEmpty() || !previous.get().equals(keyspace)) {
+            // Clients see only the options, so the end of the streaming is no change. An event for it would restart the
+            // Java driver's wait for further events, and so let the ALTER KEYSPACE itself time out.
+            if (previous.isEmpty()
+                    || !previous.get().inEffect(keyspace.keyspace()).equals(keyspace)) {
                 addKeyspaceEvent(previous.isEmpty() ? "CREATED" : "UPDATED", name);
             }
             if (!storedTypes(before, name).equals(storedTypes(after, name))) {

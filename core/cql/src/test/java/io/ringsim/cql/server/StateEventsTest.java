@@ -6,6 +6,7 @@ import com.datastax.oss.protocol.internal.response.Event;
 import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import com.datastax.oss.protocol.internal.response.event.StatusChangeEvent;
 import com.datastax.oss.protocol.internal.response.event.TopologyChangeEvent;
+import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -15,6 +16,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.schema.Definitions;
+import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.NodeRecord;
 import java.net.InetAddress;
@@ -97,6 +100,23 @@ class StateEventsTest {
             assertThat(eventsOf(client, "DROP KEYSPACE s"))
                     .containsExactly("DROPPED TABLE s t", "DROPPED TYPE s address", "DROPPED KEYSPACE s");
         }
+    }
+
+    @Test
+    void aChangeOfReplicationIsAnEventWhenItStartsAndNotAgainWhenItsStreamingEnds() {
+        var before = Definitions.keyspace("s", 1);
+        var after = Definitions.keyspace("s", 2);
+        var streaming = after.inEffect(before.keyspace());
+
+        assertThat(SchemaEvents.between(catalogWith(before), catalogWith(streaming)))
+                .hasSize(1);
+        assertThat(SchemaEvents.between(catalogWith(streaming), catalogWith(after)))
+                .isEmpty();
+    }
+
+    private static SchemaCatalog catalogWith(KeyspaceDefinition keyspace) {
+        return new SchemaCatalog(
+                Schema.configured("v", List.of(), List.of()).withDefinition(keyspace), Partitioner.MURMUR3);
     }
 
     /** Returns the state of n1, which owns token 100, in a ring with one more node. */
