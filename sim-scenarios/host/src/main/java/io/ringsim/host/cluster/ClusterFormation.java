@@ -21,7 +21,6 @@ import io.ringsim.host.internals.HandshakeSerializer.Contacted;
 import io.ringsim.host.internals.HandshakeSerializer.Misaddressed;
 import io.ringsim.host.internals.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.network.remote.Hosts;
-import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -31,8 +30,6 @@ import io.ringsim.spi.BlockingIo;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,7 +59,7 @@ import java.util.function.Supplier;
  * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
  * role, and reports an {@link Exit} to its host instead of terminating the actor system.
  *
- * <p>This actor exchanges the greetings. {@link ClusterEntry} takes the steps above, and {@link FormationConflicts} decides
+ * <p>The {@link Greeter} exchanges the greetings, {@link ClusterEntry} takes the steps above, and {@link FormationConflicts} decides
  * when the host must exit.
  *
  * <p>A guest founds or joins a ring only when its member is up. It founds no ring while there is a sign
@@ -150,15 +147,6 @@ public final class ClusterFormation {
                 .map(reason -> ((Refused) reason).message());
     }
 
-    /**
-     * What the host's nodes have reported.
-     *
-     * @param isServing whether one of them has become NORMAL
-     */
-    private record Nodes(RingSeen ring, boolean isServing) {
-        static final Nodes NOT_STARTED = new Nodes(new RingSeen(Optional.empty()), /* isServing= */ false);
-    }
-
     /** The time between two ticks. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -168,8 +156,7 @@ public final class ClusterFormation {
     /** The members of an application's cluster register here once they have seen a ring, which proves that one exists. */
     public static final ServiceKey<Void> CLIENTS = ServiceKey.create(Void.class, "ringsim-clients");
 
-    private static final String NAME = "ring-formation";
-    private static final String NO_ALIAS = "";
+    static final String NAME = "ring-formation";
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
@@ -181,6 +168,7 @@ public final class ClusterFormation {
     private final FormationConflicts conflicts;
     private final FormatGate gate;
     private final ClusterEntry entry;
+    private final Greeter greeter;
     private final akka.actor.ActorRef arteryEvents;
 
     /** The reason of the last {@link Waiting}, which is not reported twice. */
@@ -209,7 +197,7 @@ public final class ClusterFormation {
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             subscribeToNodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
             var actor = new ClusterFormation(context, timers, peers, hosts, host, migration.isPresent());
-            return migration.map(actor::migrating).orElseGet(() -> actor.entering(Nodes.NOT_STARTED));
+            return migration.map(actor::migrating).orElseGet(() -> actor.entering(Optional.empty()));
         }));
         return system.systemActorOf(formation, NAME, BlockingIo.DISPATCHER);
     }
@@ -232,6 +220,7 @@ public final class ClusterFormation {
         this.conflicts = new FormationConflicts(context, peers, host);
         this.gate = new FormatGate(hasEarlierFormat);
         this.entry = new ClusterEntry(context, peers, conflicts);
+        this.greeter = new Greeter(context, peers, entry, hasEarlierFormat);
         this.arteryEvents =
                 Adapter.toClassic(context.messageAdapter(HandshakeSerializer.Event.class, ArteryEvent::new));
         if (peers.seeds().needsLookups()) {
@@ -279,29 +268,26 @@ public final class ClusterFormation {
                 .onMessage(HostGreeting.class, this::hasNoPeerAddress, ignored -> Behaviors.same())
                 .onMessage(HostGreeting.class, this::onGreetingMigrating)
                 .onMessage(Init.class, init -> refuse(init, "this host has not migrated its directory: " + lastReason))
-                .onMessage(
-                        ArteryEvent.class,
-                        seen -> seen.event() instanceof Misaddressed,
-                        seen -> onArteryEvent(seen.event(), Nodes.NOT_STARTED))
+                .onMessage(ArteryEvent.class, seen -> seen.event() instanceof Misaddressed, this::onArteryEvent)
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
     /** Looks for the ring and its cluster until the host's nodes can start, and then switches to {@link #joined}. */
-    private Behavior<Command> entering(Nodes nodes) {
-        return inAnyState(nodes, this::entering)
-                .onMessageEquals(Tick.INSTANCE, () -> onTickEntering(nodes))
-                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickEntering(nodes)))
-                .onMessage(HostGreeting.class, greeting -> onGreetingEntering(greeting, nodes))
+    private Behavior<Command> entering(Optional<RingView> ring) {
+        return inAnyState(this::entering)
+                .onMessageEquals(Tick.INSTANCE, () -> onTickEntering(ring))
+                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickEntering(ring)))
+                .onMessage(HostGreeting.class, greeting -> onGreetingEntering(greeting, ring))
                 .build();
     }
 
     /** Keeps looking for other clusters of the ring, and guides new hosts. */
-    private Behavior<Command> joined(Nodes nodes) {
-        return inAnyState(nodes, this::joined)
-                .onMessageEquals(Tick.INSTANCE, () -> onTickJoined(nodes))
-                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickJoined(nodes)))
-                .onMessage(HostGreeting.class, greeting -> onGreetingJoined(greeting, nodes))
+    private Behavior<Command> joined(Optional<RingView> ring) {
+        return inAnyState(this::joined)
+                .onMessageEquals(Tick.INSTANCE, () -> onTickJoined(ring))
+                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickJoined(ring)))
+                .onMessage(HostGreeting.class, this::onGreetingJoined)
                 .build();
     }
 
@@ -310,22 +296,22 @@ public final class ClusterFormation {
      *
      * @param state creates the behavior of the current state, when the nodes have reported a change
      */
-    private BehaviorBuilder<Command> inAnyState(Nodes nodes, Function<Nodes, Behavior<Command>> state) {
+    private BehaviorBuilder<Command> inAnyState(Function<Optional<RingView>, Behavior<Command>> state) {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
                 .onMessage(HostGreeting.class, this::hasNoPeerAddress, ignored -> Behaviors.same())
-                .onMessage(RingSeen.class, seen -> state.apply(new Nodes(seen, nodes.isServing())))
-                .onMessage(NodeEvent.class, seen -> onNodeEvent(seen.event(), nodes, state))
-                .onMessage(Init.class, init -> onInit(init, nodes))
-                .onMessage(ArteryEvent.class, seen -> onArteryEvent(seen.event(), nodes))
+                .onMessage(RingSeen.class, seen -> state.apply(seen.view()))
+                .onMessage(NodeEvent.class, this::onNodeEvent)
+                .onMessage(Init.class, this::onInit)
+                .onMessage(ArteryEvent.class, this::onArteryEvent)
                 .onMessage(Removed.class, this::onRemoved)
                 .onMessage(ClientsListed.class, this::onClients);
     }
 
     private Behavior<Command> onTickMigrating(Migration migration) {
         peers.expire(clock.now());
-        peers.greetingRecipients(/* hasJoined= */ false).forEach(other -> greet(other, Nodes.NOT_STARTED));
-        var obstacle = entry.awaitApplication().or(() -> formatObstacle(Nodes.NOT_STARTED));
+        peers.greetingRecipients(/* hasJoined= */ false).forEach(greeter::greet);
+        var obstacle = entry.awaitApplication().or(this::formatObstacle);
         if (obstacle.isPresent()) {
             reportWaiting(obstacle.get());
             return Behaviors.same();
@@ -341,29 +327,29 @@ public final class ClusterFormation {
     }
 
     private Behavior<Command> onGreetingMigrating(HostGreeting greeting) {
-        recordGreeting(greeting, Nodes.NOT_STARTED);
-        maybeAnswer(greeting, Nodes.NOT_STARTED);
+        greeter.record(greeting);
+        greeter.maybeAnswer(greeting);
         return Behaviors.same();
     }
 
-    private Optional<String> formatObstacle(Nodes nodes) {
+    private Optional<String> formatObstacle() {
         return gate.obstacle(
-                answerFor(peers.self(), nodes), peers.heardHosts().ofAllFormats(), peers.expectedHosts(), clock.now());
+                greeter.answerFor(peers.self()), peers.heardHosts().ofAllFormats(), peers.expectedHosts(), clock.now());
     }
 
-    private Behavior<Command> onTickEntering(Nodes nodes) {
+    private Behavior<Command> onTickEntering(Optional<RingView> ring) {
         peers.expire(clock.now());
-        boolean hasJoined = tryEnter(nodes);
-        checkAndGreet(nodes, hasJoined);
-        return hasJoined ? joined(nodes) : Behaviors.same();
+        boolean hasJoined = tryEnter();
+        checkAndGreet(ring, hasJoined);
+        return hasJoined ? joined(ring) : Behaviors.same();
     }
 
-    private Behavior<Command> onTickJoined(Nodes nodes) {
+    private Behavior<Command> onTickJoined(Optional<RingView> ring) {
         peers.expire(clock.now());
-        savePeersAndIdentity(nodes, founder.offer());
-        checkAndGreet(nodes, /* hasJoined= */ true);
-        if (nodes.ring().view().isPresent() && peers.runTimes().tick()) {
-            announceRunTime(nodes);
+        savePeersAndIdentity(founder.offer());
+        checkAndGreet(ring, /* hasJoined= */ true);
+        if (ring.isPresent() && peers.runTimes().tick()) {
+            announceRunTime();
         }
         return Behaviors.same();
     }
@@ -372,7 +358,7 @@ public final class ClusterFormation {
      * Saves this host's run-time counter, and sends it to the other hosts. Does nothing if the host is exiting: a host
      * that was refused as an old copy must not advance its counter, or its next start could pass the check.
      */
-    private void announceRunTime(Nodes nodes) {
+    private void announceRunTime() {
         if (conflicts.isExiting()) {
             return;
         }
@@ -385,20 +371,20 @@ public final class ClusterFormation {
         if (peers.settings().isGuest()) {
             recipients.retainAll(peers.knownHosts().addresses()); // The other members may run no host.
         }
-        recipients.forEach(other -> sendAnswer(other, nodes));
+        recipients.forEach(greeter::sendAnswer);
     }
 
-    private Behavior<Command> onGreetingEntering(HostGreeting greeting, Nodes nodes) {
-        boolean hasJoined = acceptGreeting(greeting, nodes) && tryEnter(nodes);
-        maybeAnswer(greeting, nodes);
-        return hasJoined ? joined(nodes) : Behaviors.same();
+    private Behavior<Command> onGreetingEntering(HostGreeting greeting, Optional<RingView> ring) {
+        boolean hasJoined = acceptGreeting(greeting) && tryEnter();
+        greeter.maybeAnswer(greeting);
+        return hasJoined ? joined(ring) : Behaviors.same();
     }
 
-    private Behavior<Command> onGreetingJoined(HostGreeting greeting, Nodes nodes) {
-        if (acceptGreeting(greeting, nodes)) {
-            savePeersAndIdentity(nodes, founder.offer());
+    private Behavior<Command> onGreetingJoined(HostGreeting greeting) {
+        if (acceptGreeting(greeting)) {
+            savePeersAndIdentity(founder.offer());
         }
-        maybeAnswer(greeting, nodes);
+        greeter.maybeAnswer(greeting);
         return Behaviors.same();
     }
 
@@ -408,14 +394,14 @@ public final class ClusterFormation {
      *
      * @return whether the host has joined
      */
-    private boolean tryEnter(Nodes nodes) {
+    private boolean tryEnter() {
         if (conflicts.isExiting()) {
             return false;
         }
         var previousOffer = founder.offer();
         Optional<String> obstacle;
         try {
-            obstacle = entry.awaitApplication().or(() -> formatObstacle(nodes));
+            obstacle = entry.awaitApplication().or(this::formatObstacle);
             if (obstacle.isEmpty()) {
                 obstacle = entry.enter();
             }
@@ -424,13 +410,13 @@ public final class ClusterFormation {
         }
         if (obstacle.isPresent()) {
             reportWaiting(obstacle.get());
-            announceOfferIfChanged(previousOffer, nodes);
+            announceOfferIfChanged(previousOffer);
             return false;
         }
         Adapter.toClassic(context.getSystem()).getEventStream().unsubscribe(arteryEvents, Contacted.class);
         context.getLog().info("joined the ring {}", founder.ring());
         host.tell(Joined.INSTANCE);
-        savePeersAndIdentity(nodes, previousOffer);
+        savePeersAndIdentity(previousOffer);
         return true;
     }
 
@@ -438,7 +424,7 @@ public final class ClusterFormation {
      * Saves the addresses of the other hosts and, if it was lost, the ring's identity. This host needs both to find its
      * ring after a restart.
      */
-    private void savePeersAndIdentity(Nodes nodes, Optional<FoundingOffer> previousOffer) {
+    private void savePeersAndIdentity(Optional<FoundingOffer> previousOffer) {
         try {
             if (peers.isMember()) {
                 peers.knownHosts().remember(peers.otherHosts());
@@ -447,13 +433,13 @@ public final class ClusterFormation {
         } catch (IOException failure) {
             reportWaiting(ClusterEntry.describeWriteFailure(failure));
         }
-        announceOfferIfChanged(previousOffer, nodes);
+        announceOfferIfChanged(previousOffer);
     }
 
     /** Greets all hosts that were heard recently, if this host's offer differs from the given one. */
-    private void announceOfferIfChanged(Optional<FoundingOffer> previousOffer, Nodes nodes) {
+    private void announceOfferIfChanged(Optional<FoundingOffer> previousOffer) {
         if (!founder.offer().equals(previousOffer)) {
-            greetHeardHosts(nodes);
+            greeter.greetHeardHosts();
         }
     }
 
@@ -466,17 +452,17 @@ public final class ClusterFormation {
     }
 
     /** Handles unreachable members and previous incarnations of this host, and sends the periodic greetings. */
-    private void checkAndGreet(Nodes nodes, boolean hasJoined) {
+    private void checkAndGreet(Optional<RingView> ring, boolean hasJoined) {
         if (!peers.settings().isGuest() && peers.isMember()) {
-            unreachable.check(nodes.ring().view(), clock.now());
+            unreachable.check(ring, clock.now());
             peers.cluster().state().getMembers().forEach(conflicts::rejoinIfPredecessor);
             for (var peerGreeting : peers.greetingsOfThisRing().toList()) {
                 if (unreachable.introduceIfUnknown(peerGreeting)) {
-                    greet(peerGreeting.from(), nodes);
+                    greeter.greet(peerGreeting.from());
                 }
             }
         }
-        peers.greetingRecipients(hasJoined).forEach(other -> greet(other, nodes));
+        peers.greetingRecipients(hasJoined).forEach(greeter::greet);
     }
 
     /** Updates the addresses of the seeds. After their first lookup, runs a tick at once to greet them. */
@@ -490,45 +476,24 @@ public final class ClusterFormation {
         return !SeedList.isAddress(greeting.from()) || greeting.from().equals(peers.self());
     }
 
-    private void maybeAnswer(HostGreeting peerGreeting, Nodes nodes) {
-        if (!peerGreeting.isAnswer()) {
-            sendAnswer(peerGreeting.from(), nodes);
-        }
-    }
-
     /**
      * Records a greeting, and checks it for conflicts that make this host exit.
      *
      * @return false if the sender is refused
      */
-    private boolean acceptGreeting(HostGreeting peerGreeting, Nodes nodes) {
-        if (!recordGreeting(peerGreeting, nodes)) {
+    private boolean acceptGreeting(HostGreeting peerGreeting) {
+        if (!greeter.record(peerGreeting)) {
             return false;
         }
-        conflicts.compareWith(peerGreeting, answerFor(peerGreeting.from(), nodes));
+        conflicts.compareWith(peerGreeting, greeter.answerFor(peerGreeting.from()));
         if (peerGreeting.standing() == Standing.SERVING && !peerGreeting.hasOtherRingThan(founder.ring())) {
             peers.runTimes().onServing(peerGreeting.runTimes());
         }
         return true;
     }
 
-    /** Records a greeting. Returns false if the sender is refused, because of its cluster name or its format. */
-    private boolean recordGreeting(HostGreeting peerGreeting, Nodes nodes) {
-        peers.seeds().recordAlias(peerGreeting.alias(), peerGreeting.from());
-        var localGreeting = answerFor(peerGreeting.from(), nodes);
-        var nameConflict = peerGreeting.nameConflictWith(localGreeting);
-        var refusal = nameConflict.or(() -> peerGreeting.formatConflictWith(localGreeting));
-        boolean isFirstRefusal = nameConflict.isPresent()
-                ? peers.heardHosts().refuse(peerGreeting.from(), nameConflict.get(), clock.now())
-                : peers.heardHosts().add(peerGreeting, clock.now());
-        if (isFirstRefusal) {
-            context.getLog().error("refusing a host: {}", refusal.orElseThrow());
-        }
-        return refusal.isEmpty();
-    }
-
     /** Refuses the request, postpones it while the host still waits for greetings, or proposes a ring. */
-    private Behavior<Command> onInit(Init init, Nodes nodes) {
+    private Behavior<Command> onInit(Init init) {
         var delay = entry.initDelay();
         if (founder.offer().isEmpty()) {
             var reason = founder.ring().isEmpty() && !founder.hasMembers()
@@ -539,12 +504,12 @@ public final class ClusterFormation {
             timers.startSingleTimer(init, delay);
             return Behaviors.same();
         }
-        var obstacle = formatObstacle(nodes);
+        var obstacle = formatObstacle();
         if (obstacle.isPresent()) {
             return refuse(init, obstacle.get());
         }
         entry.init(init.replyTo());
-        greetHeardHosts(nodes);
+        greeter.greetHeardHosts();
         return Behaviors.same();
     }
 
@@ -553,31 +518,32 @@ public final class ClusterFormation {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onArteryEvent(HandshakeSerializer.Event event, Nodes nodes) {
+    private Behavior<Command> onArteryEvent(ArteryEvent seen) {
+        var event = seen.event();
         var from = SeedList.addressOf(event.from());
         if (event instanceof Contacted) {
-            onContacted(from, nodes);
+            onContacted(from);
         } else if (event instanceof Misaddressed request) {
-            onMisaddressed(from, SeedList.addressOf(request.to()), nodes);
+            onMisaddressed(from, SeedList.addressOf(request.to()));
         } else if (event instanceof QuarantinedBy) {
-            conflicts.onQuarantined(from, answerFor(from, nodes));
+            conflicts.onQuarantined(from, greeter.answerFor(from));
         }
         return Behaviors.same();
     }
 
     /** Greets a host that connects to this one. It may belong to a ring that still counts this address as a member. */
-    private void onContacted(String from, Nodes nodes) {
+    private void onContacted(String from) {
         if (founder.offer().isPresent() && !peers.heardHosts().contains(from)) {
-            greet(from, nodes);
+            greeter.greet(from);
         }
     }
 
     /** Tells the requesting host that the address it has used is an alias of this host's listen address. */
-    private void onMisaddressed(String from, String alias, Nodes nodes) {
+    private void onMisaddressed(String from, String alias) {
         if (from.equals(peers.self())) {
             peers.seeds().recordAlias(alias, peers.self());
         } else {
-            send(from, /* isAnswer= */ false, alias, nodes);
+            greeter.greetWithAlias(from, alias);
         }
     }
 
@@ -592,77 +558,12 @@ public final class ClusterFormation {
     }
 
     /** Announces that this host serves, when the first of its nodes becomes NORMAL. */
-    private Behavior<Command> onNodeEvent(Node.Event event, Nodes nodes, Function<Nodes, Behavior<Command>> state) {
-        if (!nodes.isServing() && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
-            var serving = new Nodes(nodes.ring(), /* isServing= */ true);
-            announceRunTime(serving);
-            greetHeardHosts(serving);
-            return state.apply(serving);
+    private Behavior<Command> onNodeEvent(NodeEvent seen) {
+        if (!greeter.isServing() && seen.event() instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
+            greeter.startServing();
+            announceRunTime();
+            greeter.greetHeardHosts();
         }
         return Behaviors.same();
-    }
-
-    private void greetHeardHosts(Nodes nodes) {
-        peers.heardHosts().greetings().forEach(peerGreeting -> greet(peerGreeting.from(), nodes));
-    }
-
-    /** Sends a greeting that the recipient answers. */
-    private void greet(String recipient, Nodes nodes) {
-        send(recipient, /* isAnswer= */ false, NO_ALIAS, nodes);
-    }
-
-    /** Sends a greeting that needs no reply. */
-    private void sendAnswer(String recipient, Nodes nodes) {
-        send(recipient, /* isAnswer= */ true, NO_ALIAS, nodes);
-    }
-
-    /**
-     * Sends a greeting, unless this host is in the middle of starting a cluster. Such a greeting would list no members,
-     * so the recipient would conclude that this host has no cluster.
-     */
-    private void send(String recipient, boolean isAnswer, String alias, Nodes nodes) {
-        if (SeedList.isAddress(recipient) && !entry.isStartingCluster()) {
-            Adapter.toClassic(context.getSystem())
-                    .actorSelection(peers.akkaAddress(recipient) + "/system/" + NAME)
-                    .tell(createGreeting(recipient, isAnswer, alias, nodes), akka.actor.ActorRef.noSender());
-        }
-    }
-
-    private HostGreeting answerFor(String recipient, Nodes nodes) {
-        return createGreeting(recipient, /* isAnswer= */ true, NO_ALIAS, nodes);
-    }
-
-    private HostGreeting createGreeting(String recipient, boolean isAnswer, String alias, Nodes nodes) {
-        var members = new ArrayList<String>();
-        int reachable = 0;
-        if (peers.isMember()) {
-            var state = peers.cluster().state();
-            for (var member : state.getMembers()) {
-                members.add(HostGreeting.nameOf(member.uniqueAddress()));
-                reachable += state.getUnreachable().contains(member) ? 0 : 1;
-            }
-        }
-        Collections.sort(members);
-        return new HostGreeting(
-                peers.self(),
-                isAnswer,
-                alias,
-                members,
-                reachable,
-                peers.settings().cluster(),
-                founder.ring(),
-                standing(nodes),
-                peers.knownHosts().addresses().contains(recipient),
-                founder.offer(),
-                FormatVersion.current(),
-                FormatVersion.current(),
-                peers.runTimes().reportFor(peers.heardHosts().directoryIdOf(recipient)));
-    }
-
-    private Standing standing(Nodes nodes) {
-        if (nodes.isServing()) {
-            return Standing.SERVING;
-        }
-        return founder.hasMembers() && !gate.hasEarlierFormat() ? Standing.MEMBER : Standing.NEW;
     }
 }

@@ -27,10 +27,6 @@ final class FormatGate {
         this.hasEarlierFormat = hasEarlierFormat;
     }
 
-    boolean hasEarlierFormat() {
-        return hasEarlierFormat;
-    }
-
     /**
      * Returns why the host must neither migrate its directory nor found or join a ring now, or empty if it may.
      *
