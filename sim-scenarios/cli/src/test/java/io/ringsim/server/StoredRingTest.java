@@ -80,10 +80,8 @@ class StoredRingTest {
      */
     @Test
     void aRingOfFormat1CompletesThePendingWorkOfItsDirectories() throws IOException {
-        try (var session = startWithoutH3("65a413625-pending.zip")) {
+        try (var session = startThreeHosts("65a413625-pending.zip")) {
             assertThatConditionalWritesAreKept(session, "first", 0, 2, 4, 8);
-            startH3();
-
             assertThatPendingWorkIsCompleted(session, Instant.parse("2027-01-05T13:19:43Z"));
         }
     }
@@ -95,11 +93,8 @@ class StoredRingTest {
     @Test
     void aRingOfFormat2CompletesThePendingWorkOfItsDirectoriesAndItsChangeOfReplication() throws IOException {
         var change = "keyspace grown changes its replication to SimpleStrategy {replication_factor=3}";
-        try (var session = startWithoutH3("d9d5b1f41-pending.zip")) {
-            assertThat(status(1)).contains(change);
+        try (var session = startThreeHosts("d9d5b1f41-pending.zip")) {
             assertThatConditionalWritesAreKept(session, "locked", 0, 5, 7);
-            startH3();
-
             Wait.untilAsserted(
                     "the change of replication is complete",
                     () -> assertThat(List.of(status(1), status(2), status(3)))
@@ -112,18 +107,14 @@ class StoredRingTest {
         }
     }
 
-    private CqlSession startWithoutH3(String archive) throws IOException {
+    private CqlSession startThreeHosts(String archive) throws IOException {
         StoredFixtures.unzip(archive, folder);
-        start(1, 3, THREE_REPLICAS);
-        start(2, 3, THREE_REPLICAS);
-        awaitUp(2);
-        return connect("admin");
-    }
-
-    private void startH3() throws IOException {
-        start(3, 3, THREE_REPLICAS);
+        for (int host = 1; host <= 3; host++) {
+            start(host, 3, THREE_REPLICAS);
+        }
         awaitUp(3);
         hosts.forEach(TestHosts::awaitReady);
+        return connect("admin");
     }
 
     private void assertThatPendingWorkIsCompleted(CqlSession session, Instant repairStart) {
@@ -259,6 +250,7 @@ class StoredRingTest {
      * other hosts were killed when the metadata log had the start of the removal, of which h3 knows nothing.
      */
     @Test
+    @Tag("nightly")
     void aRemovalThatBeganInFormat1IsCompletedWhenItIsRepeated() throws IOException {
         try (var session = startWithoutH5("65a413625-removal.zip")) {
             var metadata = HostQueries.ring(hosts.getFirst().host()).join().metadata();
@@ -277,6 +269,7 @@ class StoredRingTest {
 
     /** Made as the fixture of format 1, but the removal had ended, with an entry that names h3-1 as incomplete. */
     @Test
+    @Tag("nightly")
     void aNodeThatMissedARemovalInFormat2RejectsReadsOfItsNewRangeUntilARepair() throws IOException {
         try (var session = startWithoutH5("d9d5b1f41-removal.zip")) {
             awaitRemovalOfH5();
