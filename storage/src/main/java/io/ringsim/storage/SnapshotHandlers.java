@@ -208,7 +208,8 @@ final class SnapshotHandlers {
         return Optional.of(spec.node() + " is short of disk space, with " + Amounts.bytes(free) + " free, and keeps "
                 + nameOfTable(spec) + " in a snapshot for " + Amounts.duration(rules.ttl())
                 + (flushFailure.isPresent() ? ", but without the latest writes, which it could not flush" : "")
-                + ". To free the space, run on its host: ringsim admin clear-snapshot " + spec.node() + " --tag "
+                + ". To free the space, run with --live set to its host: ringsim admin clear-snapshot " + spec.node()
+                + " --tag "
                 + spec.name());
     }
 
