@@ -16,7 +16,6 @@ import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.NodeOperations.Trigger;
 import io.ringsim.host.RingHost.AwaitNode;
-import io.ringsim.host.RingHost.BootstrapNode;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CrashNode;
@@ -262,7 +261,6 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(FindNode.class, this::onFindNode)
                 .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
-                .onMessage(BootstrapNode.class, bootstrap -> onOperate(bootstrap.operate()))
                 .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), launcher::flushAndStop))
                 .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), launcher::crash))
                 .onMessage(StartNode.class, this::onStartNode)

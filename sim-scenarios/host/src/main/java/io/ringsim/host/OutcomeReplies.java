@@ -21,7 +21,6 @@ final class OutcomeReplies {
     static RingHost.Command withReplyTo(CommandWithOutcome command, ActorRef<Operation.Outcome> replyTo) {
         return switch (command) {
             case RingHost.Operate operate -> new RingHost.Operate(operate.request(), replyTo);
-            case RingHost.BootstrapNode bootstrap -> withReplyTo(bootstrap.operate(), replyTo);
             case RingHost.StopNode stop -> new RingHost.StopNode(stop.node(), replyTo);
             case RingHost.CrashNode crash -> new RingHost.CrashNode(crash.node(), replyTo);
             case RingHost.StartNode start -> new RingHost.StartNode(start.node(), replyTo);

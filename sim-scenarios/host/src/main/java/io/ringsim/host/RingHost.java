@@ -19,9 +19,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Endpoint;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
 import io.ringsim.runtime.Stages;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.Maintenance;
@@ -147,22 +145,6 @@ public final class RingHost {
         public AwaitNode {
             Objects.requireNonNull(node, "node");
             Objects.requireNonNull(replyTo, "replyTo");
-        }
-    }
-
-    /** A short form of {@link Operate} with a {@link Bootstrap}. */
-    @API(status = API.Status.INTERNAL)
-    public record BootstrapNode(
-            NodeId node, Location location, List<Token> tokens, ActorRef<? super Operation.Outcome> replyTo)
-            implements CommandWithOutcome {
-        /** Rejects null. */
-        public BootstrapNode {
-            requireNoNull(new Bootstrap(node, location, tokens), "request");
-            Objects.requireNonNull(replyTo, "replyTo");
-        }
-
-        Operate operate() {
-            return new Operate(new Bootstrap(node, location, tokens), replyTo);
         }
     }
 

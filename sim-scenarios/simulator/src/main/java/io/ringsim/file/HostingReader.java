@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.MalformedTextException;
-import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.process.HostConfigs;
@@ -12,16 +11,13 @@ import io.ringsim.process.LibraryConfig;
 import io.ringsim.scenario.Hosting;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.setup.MembershipKind;
-import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.YamlText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Reads, checks and writes the keys of {@code ring:} that need <em>whole hosts</em>. With {@code membership:
@@ -33,13 +29,6 @@ final class HostingReader {
     private static final String CHANGING_ADDRESSES = "changing_addresses";
     private static final String CONFIG = "host_config";
     private static final int NODES_MAX = 8;
-
-    // The defaults of the former section hosts:, which rejectHostsSection translates.
-    private static final int FORMER_HOST_COUNT = 3;
-    private static final int FORMER_SEED_COUNT = 3;
-    private static final int FORMER_NODES_PER_HOST = 2;
-    private static final int FORMER_NUM_TOKENS = 16;
-    private static final int FORMER_REPLICATION_FACTOR = 3;
 
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
     private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name", "repair-interval");
@@ -117,44 +106,6 @@ final class HostingReader {
                 return;
             }
         }
-    }
-
-    /** Reports the obsolete section {@code hosts:} as an error, whose remedy shows the equivalent {@code ring:}. */
-    static void rejectHostsSection(Keys root, Problems problems) {
-        var section = root.peek("hosts").flatMap(value -> Keys.of(value, "hosts", new Problems()));
-        int hostCount = peekNumber(section, "count", FORMER_HOST_COUNT);
-        int seedCount = Math.min(hostCount, peekNumber(section, "seeds", FORMER_SEED_COUNT));
-        int nodesPerHost = peekNumber(section, "nodes", FORMER_NODES_PER_HOST);
-        var config = section.flatMap(keys -> keys.peekText("config")).orElse("");
-        var racks = IntStream.rangeClosed(1, hostCount)
-                .mapToObj(host -> "host" + host)
-                .toList();
-
-        var ring = new InlineYaml();
-        changedKeys(new Hosting(nodesPerHost, /* isFounding= */ true, /* changesAddresses= */ false, config))
-                .forEach(ring::put);
-        ring.put(
-                "datacenters",
-                "{ dc1: { nodes: " + seedCount * nodesPerHost + ", racks: " + racks + ", num_tokens: "
-                        + peekNumber(section, "num_tokens", FORMER_NUM_TOKENS) + " } }");
-        var remedy = "use membership: akka-cluster and ring: " + ring;
-        if (root.peek("keyspaces").isEmpty()) {
-            remedy += " and keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: "
-                    + Math.min(FORMER_REPLICATION_FACTOR, seedCount * nodesPerHost) + " }, tables: {} } }";
-        }
-        remedy += ". The nodes are named n1, n2 and so on";
-        if (hostCount > seedCount) {
-            remedy += ", and another host joins with { do: bootstrap, count: " + nodesPerHost + ", rack: "
-                    + racks.get(seedCount) + " }";
-        }
-        problems.error(root.placeOf("hosts"), "hosts: is now part of ring:", remedy);
-    }
-
-    private static int peekNumber(Optional<Keys> section, String key, int fallback) {
-        return section.flatMap(keys -> keys.peekText(key))
-                .filter(text -> text.matches("[1-9]\\d{0,2}"))
-                .map(Integer::parseInt)
-                .orElse(fallback);
     }
 
     private static String validateConfig(String hocon) {

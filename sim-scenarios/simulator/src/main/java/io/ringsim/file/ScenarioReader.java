@@ -137,10 +137,6 @@ public final class ScenarioReader {
      */
     static Scenario read(Yaml document, Source source, Path folder, Problems problems) {
         Keys keys = Keys.of(document, "", problems).orElseThrow();
-        if (keys.peek("hosts").isPresent()) {
-            HostingReader.rejectHostsSection(keys, problems);
-            problems.throwIfAny(); // without a ring, each name of a node would be another error
-        }
         List<Profile> profiles = readProfiles(keys, problems);
         Scenario firstScenario = new ScenarioReader(problems, folder).readScenario(keys, source, profiles.get(0));
         problems.throwIfAny();

@@ -481,21 +481,8 @@ public record RunResult(
      * @param tolerated the anomalies that do not count as violations, because a documented behavior explains them
      * @param findings the violations, in the order in which they were found
      */
-    @JsonPropertyOrder({
-        "name",
-        "status",
-        "checks",
-        "examined",
-        "unit",
-        "reason",
-        "expected",
-        "failedFirst",
-        "violations",
-        "tolerated"
+    @JsonPropertyOrder({"name", "status", "checks", "examined", "unit", "reason", "expected", "failedFirst", "tolerated"
     })
-    @JsonIgnoreProperties(
-            value = {"violations", "locations"},
-            allowGetters = true)
     public record InvariantRun(
             String name,
             CheckResult.Status status,
@@ -516,21 +503,8 @@ public record RunResult(
         }
 
         /** Returns the messages of the findings. */
-        @JsonProperty
         public List<String> violations() {
             return findings.stream().map(Violation::message).toList();
-        }
-
-        /** Returns the data that the findings are about, by their index. */
-        @JsonProperty
-        @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        SortedMap<Integer, DataLocation> locations() {
-            var locations = new TreeMap<Integer, DataLocation>();
-            for (int i = 0; i < findings.size(); i++) {
-                int index = i;
-                findings.get(i).location().ifPresent(location -> locations.put(index, location));
-            }
-            return locations;
         }
 
         /** Returns the entry for a check, from the sum of its results. */
@@ -594,7 +568,6 @@ public record RunResult(
      * @param sampled whether a workload sent only a sample of its requests; the JSON omits the field if it is false
      */
     @JsonPropertyOrder({"summary", "total", "writes", "reads", "groups", "requests"})
-    @JsonIgnoreProperties(value = "latencies", allowGetters = true)
     public record ClientsRun(
             String summary,
             RequestStats total,
@@ -605,10 +578,6 @@ public record RunResult(
 
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean sampled) {
-        /** The form in which the field {@code latencies} of the JSON repeats the groups by type. */
-        record TypeLatency(
-                String kind, Optional<Duration> median, Optional<Duration> p99, Optional<Duration> longest) {}
-
         public ClientsRun {
             groups = List.copyOf(groups);
             requests = List.copyOf(requests);
@@ -635,18 +604,6 @@ public record RunResult(
         public List<RequestGroup> groups(RequestGroup.Dimension by) {
             return groups.stream().filter(group -> group.by() == by).toList();
         }
-
-        @JsonProperty
-        List<TypeLatency> latencies() {
-            return groups(RequestGroup.Dimension.TYPE).stream()
-                    .filter(type -> type.stats().max().isPresent())
-                    .map(type -> new TypeLatency(
-                            type.name(),
-                            type.stats().p50(),
-                            type.stats().p99(),
-                            type.stats().max()))
-                    .toList();
-        }
     }
 
     /**
@@ -658,7 +615,6 @@ public record RunResult(
      * @param missed the threshold of a client metric that is not met, if any
      * @param claim the node and what is expected of it, if several nodes can meet the same expectation
      */
-    @JsonIgnoreProperties(value = "location", allowGetters = true)
     public record ExpectationRun(
             String name,
             CheckResult.Status status,
@@ -668,21 +624,9 @@ public record RunResult(
             Optional<Violation> evidence,
             Optional<Expectation.MissedThreshold> missed,
             Optional<Expectation.NodeClaim> claim) {
-        /** Creates the result of an expectation that was decided, and is not about data. */
-        public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
-            this(name, statusOf(passed), passed, detail, decided, Optional.empty(), Optional.empty());
-        }
-
-        /** Creates a result without a claim. The codec calls this for a record without the last field. */
-        public ExpectationRun(
-                String name,
-                CheckResult.Status status,
-                boolean passed,
-                String detail,
-                Optional<Duration> decided,
-                Optional<Violation> evidence,
-                Optional<Expectation.MissedThreshold> missed) {
-            this(name, status, passed, detail, decided, evidence, missed, Optional.empty());
+        /** Returns the result of an expectation that was decided, without evidence. */
+        public static ExpectationRun of(String name, boolean passed, String detail) {
+            return of(new Expectation.Finding(name, passed, /* isOpen= */ false, detail), Optional.empty());
         }
 
         private static CheckResult.Status statusOf(boolean passed) {
@@ -720,6 +664,7 @@ public record RunResult(
                     reason,
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
         }
 
@@ -728,7 +673,6 @@ public record RunResult(
         }
 
         /** Returns the data that the evidence is about. */
-        @JsonProperty
         public Optional<DataLocation> location() {
             return evidence.flatMap(Violation::location);
         }

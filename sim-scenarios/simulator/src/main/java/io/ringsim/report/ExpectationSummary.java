@@ -32,8 +32,7 @@ public final class ExpectationSummary {
                     && group.stream()
                             .allMatch(expectation -> metClaim(expectation).isPresent())) {
                 String name = "each of " + group.size() + " nodes " + claim.getKey();
-                entries.add(new ExpectationRun(
-                        name, /* passed= */ true, /* detail= */ "", /* decided= */ Optional.empty()));
+                entries.add(ExpectationRun.of(name, /* passed= */ true, /* detail= */ ""));
             } else {
                 group.forEach(expectation -> entries.add(withDisplayText(expectation, run)));
             }
@@ -58,6 +57,7 @@ public final class ExpectationSummary {
                 expectation.evidence().map(Violation::headline).orElse(expectation.detail()),
                 expectation.decided(),
                 expectation.evidence(),
-                expectation.missed());
+                expectation.missed(),
+                expectation.claim());
     }
 }

@@ -54,11 +54,6 @@ public record FailedOperation(
     /** The length at which a reason is cut, so that a headline fits two lines. */
     private static final int REASON_LENGTH_MAX = 110;
 
-    /** The codec calls this for a record that was saved without the last two fields. */
-    public FailedOperation(String operation, NodeId node, String outcome, Failure failure, int attempts) {
-        this(operation, node, outcome, failure, attempts, attempts > 1, Optional.empty());
-    }
-
     /** Returns why an operation did not fully succeed, which includes a change that has left data missing. */
     public static Optional<Failure> failureOf(Operation.Outcome outcome) {
         if (outcome instanceof Operation.Completed completed

@@ -41,9 +41,7 @@ import org.apiguardian.api.API;
     "p999",
     "max",
     "succeeded",
-    "attempts",
-    "median",
-    "longest"
+    "attempts"
 })
 public record RequestStats(
         long count,
@@ -151,17 +149,5 @@ public record RequestStats(
     /** {@return the fraction of the requests that failed, from 0 to 1; 0 for an empty set} */
     public double errorRate() {
         return count == 0 ? 0 : (double) failed / count;
-    }
-
-    /** A second name of {@link #p50} in JSON results. */
-    @JsonProperty
-    Optional<Duration> median() {
-        return p50;
-    }
-
-    /** A second name of {@link #max} in JSON results. */
-    @JsonProperty
-    Optional<Duration> longest() {
-        return max;
     }
 }

@@ -41,7 +41,7 @@ class FormerSpellingsTest {
             model: { storage: drawn }                                   | drawn: storage
             model: { network: { latency: { min: 1ms, max: 2ms } } }     | uniform(min=1ms, max=2ms)
             workload: { datacenter: dc1 }                               | did you mean dc?
-            expect: [{ violated: no actor fails }]                      | no actor throws an exception
+            hosts: { count: 3 }                                         | ring
             """)
     void aFormerKeyOrValueIsOneErrorThatShowsTheNewSpelling(String line, String remedy) {
         assertOneError(line, remedy);

@@ -149,25 +149,6 @@ class HostingReaderTest {
     }
 
     @Test
-    void aHostsSectionIsOneErrorThatShowsItsValuesAsARing() {
-        var ring = "ring: { nodes_per_host: 2, founding: true, host_config: \"akka.cluster.gossip-interval = 2s\","
-                + " datacenters: { dc1: { nodes: 8, racks: [host1, host2, host3, host4, host5], num_tokens: 4 } } }";
-        var keyspaces = "keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }";
-        var timeline = "timeline: [{ at: 1m, fault: kill, node: host2 }]";
-        var hosts = "hosts: { count: 5, seeds: 4, num_tokens: 4, config: akka.cluster.gossip-interval = 2s }";
-
-        assertOneError(
-                String.join("\n", "ringsim: 1", hosts, timeline),
-                "hosts.yaml:2:1:",
-                ring,
-                keyspaces,
-                "{ do: bootstrap, count: 2, rack: host5 }");
-        assertThat(read(String.join("\n", "ringsim: 1", "membership: akka-cluster", ring, keyspaces, timeline))
-                        .nodes())
-                .hasSize(8);
-    }
-
-    @Test
     void countAddsNodesHostByHostAndTakesThemAsInAnyRing() {
         var scenario = read(RING + """
             timeline:

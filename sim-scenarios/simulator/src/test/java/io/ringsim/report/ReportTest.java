@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.ringsim.history.RunResult;
+import io.ringsim.workload.RequestStats;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,19 +167,19 @@ class ReportTest {
         assertThat(json.get("invariants").get(0).fieldNames())
                 .toIterable()
                 .containsExactly(
-                        "name",
-                        "status",
-                        "checks",
-                        "examined",
-                        "unit",
-                        "reason",
-                        "expected",
-                        "violations",
-                        "tolerated",
-                        "findings");
+                        "name", "status", "checks", "examined", "unit", "reason", "expected", "tolerated", "findings");
         assertThat(json.get("expectations").get(0).fieldNames())
                 .toIterable()
                 .containsExactly("name", "status", "passed", "detail");
+    }
+
+    @Test
+    void jsonHasNoSecondKeysForLatencies() {
+        var time = Optional.of(Duration.ofMillis(1));
+        var stats = new RequestStats(1, 0, 0, 0, time, time, time, time, time, time);
+        var clients = new RunResult.ClientsRun("", stats, stats, stats, List.of(), List.of(), /* sampled= */ false);
+
+        assertThat(Json.compact(clients)).contains("p50", "max").doesNotContain("latencies", "median", "longest");
     }
 
     @Test

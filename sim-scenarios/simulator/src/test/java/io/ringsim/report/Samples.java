@@ -75,9 +75,8 @@ final class Samples {
                         invariant("every session ends in one outcome", 48, List.of()),
                         invariant("at rest all views agree", 12, List.of())))
                 .withExpectations(List.of(
-                        new ExpectationRun("n7 is NORMAL within 9h", true, "after 2h41m", Optional.empty()),
-                        new ExpectationRun(
-                                "every key is on its replicas", true, "20,000 keys compared", Optional.empty())))
+                        ExpectationRun.of("n7 is NORMAL within 9h", true, "after 2h41m"),
+                        ExpectationRun.of("every key is on its replicas", true, "20,000 keys compared")))
                 .withNetwork(new TreeMap<>(Map.of(
                         "file bytes",
                         3_412L * GIB,
@@ -165,8 +164,8 @@ final class Samples {
                 .withTraceHash(old.traceHash())
                 .withOperations(operations)
                 .withInvariants(List.of(invariant("at rest all views agree", 12, List.of("n2 still sees n7 JOINING"))))
-                .withExpectations(List.of(new ExpectationRun(
-                        "n7 is NORMAL within 9h", false, "it is JOINING at the end", Optional.empty())))
+                .withExpectations(
+                        List.of(ExpectationRun.of("n7 is NORMAL within 9h", false, "it is JOINING at the end")))
                 .withNetwork(old.network())
                 .withFaults(old.faults())
                 .withNodes(old.nodes());
@@ -223,7 +222,7 @@ final class Samples {
                 .withTraceHash(name)
                 .withOperations(List.of(operation))
                 .withInvariants(List.of(invariant(name, 1, List.of(name))))
-                .withExpectations(List.of(new ExpectationRun(name, false, name, Optional.empty())))
+                .withExpectations(List.of(ExpectationRun.of(name, false, name)))
                 .withNetwork(new TreeMap<>(Map.of(name, 1L)))
                 .withFaults(List.of(new FaultRun(
                         name,

@@ -119,11 +119,10 @@ final class RunPrinter {
         var rows = new ArrayList<>(ExpectationSummary.of(run));
         for (var check : run.invariants()) {
             if (check.failsRun() && !run.failedCheck().equals(Optional.of(check))) {
-                rows.add(new ExpectationRun(
+                rows.add(ExpectationRun.of(
                         check.name(),
                         /* passed= */ false,
-                        check.findings().get(0).headline(),
-                        Optional.empty()));
+                        check.findings().get(0).headline()));
             }
         }
         int statusWidth =

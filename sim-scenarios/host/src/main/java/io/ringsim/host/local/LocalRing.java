@@ -32,6 +32,7 @@ import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
@@ -695,8 +696,8 @@ public final class LocalRing implements AutoCloseable {
     }
 
     private void bootstrap(NodeId node, List<Token> tokens) throws IOException {
-        var outcome =
-                run(replyTo -> new RingHost.BootstrapNode(node, layout.locationOf(numberOf(node)), tokens, replyTo));
+        var request = new Bootstrap(node, layout.locationOf(numberOf(node)), tokens);
+        var outcome = run(replyTo -> new RingHost.Operate(request, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
             // The failed node's pending ranges would otherwise count against the consistency level of writes for a
             // minute.
