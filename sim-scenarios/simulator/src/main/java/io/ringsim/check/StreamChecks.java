@@ -5,6 +5,7 @@ import io.ringsim.check.exemption.StreamRules;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.SessionKey;
 import io.ringsim.history.StreamHistory;
 import io.ringsim.operation.Replace;
 import io.ringsim.process.NodeInspector;
@@ -19,13 +20,19 @@ import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(
         Scenario scenario, RingInspector ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
-    public void check(SendingRates rates, SendWindows windows, CarriedBytes carried) {
+    /**
+     * Reports the checks.
+     *
+     * @param isCutShort whether the open sessions could still have ended
+     */
+    public void check(SendingRates rates, SendWindows windows, CarriedBytes carried, boolean isCutShort) {
         var endedSessions = log.endedSessions();
-        invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(endedSessions));
+        invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(endedSessions, isCutShort));
         invariants.report(Check.STREAMS_TIME_OUT, checkTimeouts(endedSessions));
         invariants.report(Check.THROUGHPUT_IS_LIMITED, checkThroughput(endedSessions, rates));
         invariants.report(Check.WINDOW_IS_RESPECTED, windows.result());
@@ -55,11 +62,20 @@ public record StreamChecks(
 
     /**
      * Checks that one of the {@link StreamRules} explains each failed session. The outcome of an operation does not reveal
-     * such failures, because the operation may retry and succeed.
+     * such failures, because the operation may retry and succeed. The peer of a failed session may know the cause, so a
+     * run that is cut short does not judge the session before both ends have ended.
      */
-    private CheckResult checkFailures(List<RunResult.SessionRun> sessions) {
+    private CheckResult checkFailures(List<RunResult.SessionRun> sessions, boolean isCutShort) {
         var rules = rules(sessions);
         var tally = new CheckTally().addExamined(sessions.size());
+        var openEnds = ring.streams().records().stream()
+                .filter(end -> isCutShort && !end.hasEnded())
+                .map(end -> new SessionKey(
+                        end.id().plan(), end.id().node(), end.id().peer()))
+                .collect(Collectors.toSet());
+        if (!openEnds.isEmpty()) {
+            tally.skip("the outcome of the sessions that were still open");
+        }
         for (var session : sessions) {
             if (session.failure().isEmpty()) {
                 continue;
@@ -70,7 +86,7 @@ public record StreamChecks(
             var exemption = rules.excuseFailure(failure);
             if (exemption.isPresent()) {
                 tally.tolerate(ViolationKind.STREAM_FAILED, description + ": " + session.failure(), exemption.get());
-            } else {
+            } else if (!openEnds.contains(new SessionKey(session.plan(), session.peer(), session.node()))) {
                 var message = description + ", but no fault affected it: " + session.failure();
                 tally.addViolation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
                         .withCause(failure.causes().toString()));

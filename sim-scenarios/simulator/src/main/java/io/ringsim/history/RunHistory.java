@@ -12,6 +12,7 @@ import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.spi.Recovery;
+import io.ringsim.workload.CqlReply;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +38,7 @@ public final class RunHistory implements RingObserver {
     private final LossHistory losses;
     private final List<RunningWorkload> workloads = new ArrayList<>();
     private final List<StatementAttempt> statements = new ArrayList<>();
+    private final SortedMap<Integer, StatementAttempt> openStatements = new TreeMap<>();
 
     private final UnjudgedData unjudged = new UnjudgedData();
     private Optional<Duration> lastKeyedWrite = Optional.empty();
@@ -141,8 +145,22 @@ public final class RunHistory implements RingObserver {
         return Collections.unmodifiableList(statements);
     }
 
+    /** Returns the attempts without a response. Like an attempt that has timed out now, each may have taken effect. */
+    public List<StatementAttempt> openStatements() {
+        var unknown = CqlReply.failed(CqlReply.Status.UNKNOWN, MeasuredRequest.CLIENT_TIMEOUT, "no response yet");
+        return openStatements.values().stream()
+                .map(attempt -> attempt.withResponse(ring.now(), unknown))
+                .toList();
+    }
+
+    /** Records an attempt before any node can apply it. */
+    public void onSent(StatementAttempt attempt) {
+        openStatements.put(attempt.number(), attempt);
+    }
+
     /** Adds an attempt that has ended. */
     public void add(StatementAttempt attempt) {
+        openStatements.remove(attempt.number());
         statements.add(attempt);
     }
 

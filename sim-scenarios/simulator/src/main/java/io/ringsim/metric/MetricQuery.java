@@ -3,6 +3,7 @@ package io.ringsim.metric;
 import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.workload.MeasuredRequest;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A row of the {@link MetricTable}, applied to a part of a run.
@@ -91,6 +93,53 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     /** Returns the value over the whole run so far. */
     public Reading read(Measurements run) {
         return read(scope(run));
+    }
+
+    /** Returns whether this query selects the time after a step, which each further step with that label postpones. */
+    public boolean isAfter(String label) {
+        return groups.containsKey(Dimension.AFTER) && RequestGroup.isNamed(label, groups.get(Dimension.AFTER));
+    }
+
+    /**
+     * Returns the time before which the rest of the run cannot change the data of this metric.
+     *
+     * @param requestsOpenSince the arrival of the oldest open request, if there is one
+     */
+    public Duration finalUntil(Measurements run, Optional<Duration> requestsOpenSince) {
+        Stream<Duration> openSince = switch (row.source()) {
+            case REQUESTS ->
+                Stream.concat(
+                        requestsOpenSince.stream(),
+                        Scope.ofClients(run).periods().stream().map(Period::until));
+            // The total of a session is spread over its whole time, which an open session does not know yet.
+            case SESSIONS ->
+                run.sessions().stream()
+                        .map(Measurements.Session::period)
+                        .filter(period -> period.until().equals(run.now()))
+                        .map(Period::from);
+            // A utilization is a mean over at least a second.
+            case GAUGES -> Stream.of(run.now().minusSeconds(1));
+            default -> Stream.empty();
+        };
+        return openSince.min(Comparator.naturalOrder()).orElse(run.now());
+    }
+
+    /**
+     * Returns the least value that the whole run can have. It has no value if the metric can fall.
+     *
+     * @param finalUntil the result of {@link #finalUntil}
+     */
+    public Reading readLowerBound(Duration finalUntil, Measurements run) {
+        if (row.growth() == MetricTable.Growth.NONE) {
+            return Reading.none("the value can fall");
+        }
+        boolean onlyRises = switch (row.source()) {
+            // An open request that succeeds splits an outage.
+            case REQUESTS -> !row.statistic().equals(Optional.of(RequestStatistic.OUTAGE));
+            case SESSIONS -> groups.isEmpty();
+            default -> row.growth() == MetricTable.Growth.PEAK;
+        };
+        return read(onlyRises ? scope(run) : scope(run).until(finalUntil));
     }
 
     /** Returns the value over the most recent time. A request counts if it has ended in that time. */

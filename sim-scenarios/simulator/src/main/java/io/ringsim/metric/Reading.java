@@ -19,7 +19,7 @@ public record Reading(double value, String detail, Optional<Duration> at) {
         return new Reading(value, detail, Optional.empty());
     }
 
-    static Reading none(String reason) {
+    public static Reading none(String reason) {
         return of(Double.NaN, reason);
     }
 

@@ -165,7 +165,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         return name.replace(", ", "-").replace(' ', '-');
     }
 
-    private static boolean isNamed(String name, String nameOrMetricPart) {
+    static boolean isNamed(String name, String nameOrMetricPart) {
         return name.equals(nameOrMetricPart) || toMetricNamePart(name).equals(nameOrMetricPart);
     }
 

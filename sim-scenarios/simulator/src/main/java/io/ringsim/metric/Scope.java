@@ -157,6 +157,12 @@ final class Scope {
                 declared.inPeriods(List.of(window)));
     }
 
+    /** Returns the part of this scope up to a time. */
+    Scope until(Duration time) {
+        var earlier = Period.intersect(periods, Period.fromStart(time));
+        return new Scope(run, earlier, requests.subList(0, firstArrivalIndex(time)), declared.inPeriods(earlier));
+    }
+
     /** Returns the index of the first request that does not arrive before a time. */
     private int firstArrivalIndex(Duration time) {
         return Gauge.firstIndex(requests, request -> request.arrival().compareTo(time) >= 0);

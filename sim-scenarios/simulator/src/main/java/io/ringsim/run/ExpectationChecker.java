@@ -31,6 +31,7 @@ import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,6 +143,19 @@ final class ExpectationChecker implements Observations {
     @Override
     public List<RunningWorkload> clients() {
         return parts.clients.workloads().stream().map(WorkloadChecks::clients).toList();
+    }
+
+    @Override
+    public Optional<Duration> requestsOpenSince() {
+        return Stream.concat(
+                        clients().stream().map(RunningWorkload::openSince), Stream.of(parts.statements.openSince()))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder());
+    }
+
+    @Override
+    public List<Step> pendingSteps() {
+        return parts.timeline.pending();
     }
 
     @Override

@@ -11,6 +11,10 @@ import io.ringsim.input.BadInputException;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.process.RunningRing;
 import io.ringsim.runtime.ActorFailedException;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.CqlStep;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Crash;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
@@ -54,7 +58,14 @@ final class RunVerdict {
      */
     RunResult conclude(Optional<EarlyEnd> reachedLimit, Optional<String> testFailure) {
         var failedTest = testFailure.map(this::failureOfTest);
-        finishChecks();
+        // A run that a check has ended is complete: it would never have gone further.
+        boolean isCutShort = reachedLimit
+                .filter(end -> end.kind() != EarlyEnd.Kind.CHECK_FAILED)
+                .isPresent();
+        if (isCutShort) {
+            skipUndecided();
+        }
+        finishChecks(isCutShort);
 
         parts.clients.reportResponses();
         var statementCounts = parts.statements.checks().checkResponses();
@@ -69,8 +80,30 @@ final class RunVerdict {
         return buildResult(reachedLimit, failedTest, statementCounts);
     }
 
+    /** Reports as not checked what the rest of the run would have decided. */
+    private void skipUndecided() {
+        if (parts.checker.requestsOpenSince().isPresent()) {
+            Stream.of(Check.READS_ARE_CONSISTENT, Check.REQUESTS_SUCCEED)
+                    .forEach(check -> invariants.skip(check, "the requests that were still open"));
+        }
+        // A fault can hold back the messages and hints of a write.
+        var quietAt = parts.faults.lastChange().plus(parts.scenario().clientTimeout());
+        boolean mayDeliverWrites =
+                ring.now().compareTo(quietAt) < 0 || parts.faults.isActive(fault -> !(fault instanceof Crash));
+        if (mayDeliverWrites
+                || parts.timeline.hasOperationsLeft()
+                || parts.timeline.hasUnfinished(RunVerdict::mayChangeData)) {
+            parts.statements.checks().skipLostWrites();
+        }
+    }
+
+    private static boolean mayChangeData(Step.Action action) {
+        return action instanceof ClientStep.Request
+                || (action instanceof CqlStep statement && statement.kind() != CqlStep.Kind.READ);
+    }
+
     /** Ends the faults and sessions that are left, and reports the checks that have observed the whole run. */
-    private void finishChecks() {
+    private void finishChecks(boolean isCutShort) {
         ring.streams().recordLastSteps(ring::endShortcuts);
         parts.watchers.membership().finish();
         if (!parts.history.workloads().isEmpty()) {
@@ -83,7 +116,11 @@ final class RunVerdict {
         parts.log.sessions().close(ring.now(), ring.streams()::current);
         parts.watchers.sources().finish();
         parts.streamChecks()
-                .check(parts.watchers.sendingRates(), parts.watchers.sendWindows(), parts.watchers.carriedBytes());
+                .check(
+                        parts.watchers.sendingRates(),
+                        parts.watchers.sendWindows(),
+                        parts.watchers.carriedBytes(),
+                        isCutShort);
     }
 
     /**
@@ -111,6 +148,10 @@ final class RunVerdict {
         var earlyEndReason = earlyEnd.map(EarlyEnd::reason);
         var expectations = parts.checker.resultsOf(findings, earlyEndReason);
         var failure = testFailure.or(() -> firstFailure(expectations));
+        // An operation may yet run out of space, which replaces the forecast, and which the scenario can expect.
+        if (failure.isEmpty() && (reachedLimit.isEmpty() || !parts.timeline.hasOperationsLeft())) {
+            failure = diskForecastFailure();
+        }
         if (failure.isEmpty() && reachedLimit.isEmpty()) {
             failure = untriggeredStepFailure();
         }
@@ -209,7 +250,7 @@ final class RunVerdict {
                 .filter(RunResult.ExpectationRun::failsRun)
                 .map(this::failureOf)
                 .findFirst();
-        return fullDisk.or(() -> violatedInvariant).or(() -> unmetExpectation).or(this::diskForecastFailure);
+        return fullDisk.or(() -> violatedInvariant).or(() -> unmetExpectation);
     }
 
     private Failure failureOf(RunResult.ExpectationRun expectation) {
@@ -238,13 +279,14 @@ final class RunVerdict {
                 .map(Failure::of);
     }
 
-    /** Returns the limit that ended the run and the expectations that are undecided, or an empty string. */
-    private static String describeUndecided(
-            Optional<EarlyEnd> reachedLimit, List<RunResult.ExpectationRun> expectations) {
-        String undecided = expectations.stream()
+    /** Returns the limit that ended the run and the questions that are undecided, or an empty string. */
+    private String describeUndecided(Optional<EarlyEnd> reachedLimit, List<RunResult.ExpectationRun> expectations) {
+        var skipped = expectations.stream()
                 .filter(expectation -> expectation.status() == CheckResult.Status.SKIPPED)
-                .map(RunResult.ExpectationRun::name)
-                .collect(Collectors.joining("; "));
+                .map(RunResult.ExpectationRun::name);
+        var disk = diskForecastFailure()
+                .map(failure -> "the disk of " + failure.violation().nodes().getFirst() + " is large enough");
+        String undecided = Stream.concat(skipped, disk.stream()).collect(Collectors.joining("; "));
         if (reachedLimit.isEmpty()) {
             return undecided.isEmpty() ? "" : "it is unknown whether " + undecided;
         }

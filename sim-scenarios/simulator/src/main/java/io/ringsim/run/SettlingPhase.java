@@ -70,6 +70,13 @@ final class SettlingPhase {
         }
 
         checkSettledRing();
+        if (parts.settling.faultFreeSince().isPresent()) {
+            awaitRequests(); // The checks above take virtual time, in which a batch of hints may have been sent.
+        }
+        if (parts.progress.isStopped()) {
+            return parts.progress.earlyEnd();
+        }
+        checkIdleNodes();
         if (ring.operations().stream().anyMatch(operation -> operation.endedAt().equals(Optional.of(ring.now())))) {
             // The pending compactions count in every period that lasts until now, but are no part of the operation.
             ring.runFor(Duration.ofNanos(1));
@@ -121,10 +128,9 @@ final class SettlingPhase {
         invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
         invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
         invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));
+    }
 
-        if (parts.settling.faultFreeSince().isPresent()) {
-            awaitRequests(); // The checks above take virtual time, in which a batch of hints may have been sent.
-        }
+    private void checkIdleNodes() {
         invariants.check(Check.REQUESTS_END, () -> RingInvariants.requestsEnd(ring));
         invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring, ring.queryOpenResources()));
         parts.watchers.hosts().finish(parts.settling.faultFreeSince().isPresent());

@@ -75,8 +75,10 @@ final class Statements {
     private final Supplier<AvailabilityChecker> availability;
     private final List<MeasuredRequest> measuredRequests = new ArrayList<>();
 
+    /** The start of each step that has not ended. */
+    private final List<Duration> openSteps = new ArrayList<>();
+
     private int sentCount;
-    private int openStepCount;
     private boolean hasEndedStep;
     private long lastTimestampMicros;
 
@@ -116,7 +118,12 @@ final class Statements {
     }
 
     boolean isIdle() {
-        return openStepCount == 0;
+        return openSteps.isEmpty();
+    }
+
+    /** Returns the start of the oldest step that has not ended. */
+    Optional<Duration> openSince() {
+        return openSteps.stream().findFirst();
     }
 
     /** Returns whether a step has ended since the previous call. */
@@ -129,15 +136,16 @@ final class Statements {
     /** Starts a step. Returns a supplier of the time at which the step has ended, which is empty until then. */
     Supplier<Optional<Duration>> start(CqlStep step, Optional<Duration> retryInterval) {
         int requestCount = Math.max(1, step.rows());
+        var start = ring.now();
         var endTimes = new ArrayList<Duration>();
         Runnable onRowEnded = () -> {
             endTimes.add(ring.now());
             if (endTimes.size() == requestCount) {
-                openStepCount--;
+                openSteps.remove(start);
                 hasEndedStep = true;
             }
         };
-        openStepCount++;
+        openSteps.add(start);
         invariants.onStatementsStarted();
         for (int row = 0; row < requestCount; row++) {
             int key = step.kind().changesRows() ? step.first() + row : StatementAttempt.ALL_KEYS;
@@ -231,6 +239,7 @@ final class Statements {
                 /* end= */ ring.now(),
                 /* response= */ CqlReply.DONE);
 
+        history.onSent(attempt);
         var tracked = availability.get().trackStepStatement(via, toRequest(attempt));
         queryAfterPrerequisite(attempt, timestamp, reply -> {
             var endedAttempt = attempt.withResponse(ring.now(), reply);
@@ -447,6 +456,6 @@ final class Statements {
     }
 
     private void awaitResponses(RunLimits limits) {
-        limits.await(() -> history.statements().size() == sentCount, POLL_INTERVAL, clientTimeout.multipliedBy(2));
+        limits.await(() -> history.openStatements().isEmpty(), POLL_INTERVAL, clientTimeout.multipliedBy(2));
     }
 }

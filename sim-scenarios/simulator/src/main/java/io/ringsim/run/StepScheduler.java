@@ -149,12 +149,18 @@ final class StepScheduler implements RunListener.Timeline {
 
     @Override
     public boolean hasOperationsLeft() {
+        return hasUnfinished(action -> action instanceof OperatorAction)
+                || !observations.ring().unfinishedOperations().isEmpty();
+    }
+
+    /** Returns whether a step with such an action is running, or has yet to start. */
+    boolean hasUnfinished(Predicate<Step.Action> filter) {
         for (int i = finishedSteps.nextClearBit(0); i < steps.size(); i = finishedSteps.nextClearBit(i + 1)) {
-            if (steps.get(i).action() instanceof OperatorAction) {
+            if (filter.test(steps.get(i).action())) {
                 return true;
             }
         }
-        return !observations.ring().unfinishedOperations().isEmpty();
+        return false;
     }
 
     private void awaitTriggersFrom(int first) {

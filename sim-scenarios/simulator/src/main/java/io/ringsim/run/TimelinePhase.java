@@ -347,7 +347,7 @@ final class TimelinePhase {
 
     /**
      * Waits for gossip to spread the last step, then schedules the follow-up operations. Returns false if there are
-     * none.
+     * none, or if the run was stopped before the nodes could agree.
      */
     private boolean awaitGossipAndScheduleFollowUps() {
         awaitMessageFaults();
@@ -356,7 +356,7 @@ final class TimelinePhase {
             parts.scheduledChecks.runDue(ring.now());
             ring.runUntil(parts.progress::pollStopped, SettlingPhase.STEP);
         }
-        return parts.operations.scheduleFollowUps();
+        return !parts.progress.isStopped() && parts.operations.scheduleFollowUps();
     }
 
     private boolean isConverging() {

@@ -81,7 +81,7 @@ final class WorkloadPhase {
 
     private Optional<EarlyEnd> finish(WorkloadChecks workloadChecks) {
         var workloadClients = workloadChecks.clients();
-        if (!awaitAndCheckHints(workloadChecks)) {
+        if (parts.progress.isStopped() || !awaitAndCheckHints(workloadChecks)) {
             return parts.progress.earlyEnd();
         }
         var replicas = replicasOf(workloadChecks);

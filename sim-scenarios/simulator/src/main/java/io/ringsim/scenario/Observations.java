@@ -34,6 +34,17 @@ public interface Observations {
     /** Returns the clients of each workload. */
     List<RunningWorkload> clients();
 
+    /** Returns whether the run has workloads, and all of them have finished. The steps end before the workloads. */
+    default boolean hasEndedRequests() {
+        return !clients().isEmpty() && clients().stream().allMatch(RunningWorkload::isDone);
+    }
+
+    /** Returns the earliest arrival that a request without a final outcome can have; empty if there is no such request. */
+    Optional<Duration> requestsOpenSince();
+
+    /** Returns the steps that have not started. */
+    List<Step> pendingSteps();
+
     /** Returns one violation for each acknowledged write that a read has missed, and that no replica had. */
     List<Violation> lostWrites();
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -41,6 +42,10 @@ public final class RunningWorkload {
     private final List<MeasuredRequest> requests = new ArrayList<>();
     private final List<String> unreadKeys = new ArrayList<>();
     private final Staleness staleness = new Staleness();
+
+    /** The number of requests without a final outcome, by their arrival. */
+    private final NavigableMap<Duration, Integer> openArrivals = new TreeMap<>();
+
     private long successCount;
 
     /** The number of requests that have ended, without the final reads and the estimates. */
@@ -234,6 +239,11 @@ public final class RunningWorkload {
         return Collections.unmodifiableList(requests);
     }
 
+    /** Returns the arrival of the oldest request that has no final outcome yet. */
+    public Optional<Duration> openSince() {
+        return openArrivals.keySet().stream().findFirst();
+    }
+
     /** Returns a snapshot of all requests and responses so far. */
     public History history() {
         var allAttempts = new ArrayList<>(endedAttempts);
@@ -283,7 +293,12 @@ public final class RunningWorkload {
         endedAttempts.add(attempt);
     }
 
+    void onRequestArrived(Duration arrival) {
+        openArrivals.merge(arrival, 1, Integer::sum);
+    }
+
     void onRequestCompleted(MeasuredRequest request, boolean isFinalRead) {
+        openArrivals.computeIfPresent(request.arrival(), (_, count) -> count == 1 ? null : count - 1);
         successCount += request.isSuccess() ? 1 : 0;
         if (!isFinalRead) {
             requests.add(request);

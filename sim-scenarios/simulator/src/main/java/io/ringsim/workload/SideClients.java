@@ -141,6 +141,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var schedule = scheduleOf(client);
         while (schedule.isDue(now())) {
             var active = new ActiveRequest(client, sideWorkload.nextType(), schedule.take(), /* retries= */ 0);
+            setup.running().onRequestArrived(active.arrival());
             var deadline = active.arrival().plus(setup.workload().timeout());
             var router = session.newRouter(client);
             var key = sideWorkload.nextKey();

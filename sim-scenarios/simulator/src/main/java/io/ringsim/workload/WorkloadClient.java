@@ -205,9 +205,11 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         var request = setup.requests().next(clockAhead);
         if (request.isEmpty()) {
             schedule.endAt(arrival);
+            return Optional.empty();
         }
-        request.ifPresent(next -> staleness.onIssued(next, now()));
-        return request.map(next -> new ActiveRequest(next, arrival, /* retries= */ 0, /* failures= */ 0));
+        setup.shared().running().onRequestArrived(arrival);
+        staleness.onIssued(request.get(), now());
+        return Optional.of(new ActiveRequest(request.get(), arrival, /* retries= */ 0, /* failures= */ 0));
     }
 
     private void sendAttempt(ActiveRequest active, Optional<Route> maybeRoute) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,6 +213,22 @@ class SizedTablesTest {
         }
 
         assertThat(kinds).containsOnly(ViolationKind.DISK_MAY_FILL, ViolationKind.OPERATION_OUTCOME);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"wait | needs up to", "flush, node: n1 | whether the disk of n1 is large enough"})
+    void aDiskThatMayBeTooSmallFailsARunAtItsLimitUnlessAnOperationIsLeft(String lastStep, String reason) {
+        var steps = JOIN_AND_CLEANUP + ", { at: 9h, do: " + lastStep + " }";
+
+        var runWithLuckySizes = IntStream.rangeClosed(1, 8)
+                .mapToObj(seed -> run(
+                        "data_per_node: 8GiB", steps, "model.disk.capacity=11GiB", "limits.virtual=2h", "seed=" + seed))
+                .filter(run -> run.failedOperation().isEmpty())
+                .findFirst();
+
+        assertThat(runWithLuckySizes.orElseThrow().reason()).contains(reason);
     }
 
     @Tag("full")

@@ -18,8 +18,8 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Expectation.Finding;
 import io.ringsim.scenario.Expectation.Premise;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Warning;
-import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -300,9 +300,7 @@ public record MetricThreshold(
         var query = query(measurements.table());
         var reading = worstReading(query, measurements);
         boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
-        boolean isComplete = isOfClients
-                && measurements.declared().series().isEmpty()
-                && run.clients().stream().allMatch(RunningWorkload::isDone);
+        boolean isComplete = isOfClients && measurements.declared().series().isEmpty() && run.hasEndedRequests();
         if (!reading.hasValue()) {
             return new Finding(
                     name(), /* holds= */ false, /* isOpen= */ !isComplete, "no value, because " + reading.detail());
@@ -319,19 +317,36 @@ public record MetricThreshold(
             var detail = withDetail(query.metric().format(reading.value()), reading) + suffix;
             return new Finding(name(), /* holds= */ true, /* isOpen= */ !isComplete, detail);
         }
-        return failure(query, reading, isComplete, suffix);
+        return failure(query, reading, /* isOpen= */ !isComplete && !staysOutside(query, run, measurements), suffix);
     }
 
-    /**
-     * Returns the finding for a reading that is outside the bounds.
-     *
-     * @param isComplete whether all requests have been measured, so that the value can no longer change
-     */
-    private Finding failure(MetricQuery query, Reading reading, boolean isComplete, String suffix) {
-        double value = reading.value();
-        boolean isAbove = max.isPresent() && value > query.parse(max.get());
-        boolean staysOutside = window.isPresent() || (isAbove && query.row().growth() != MetricTable.Growth.NONE);
+    /** Returns whether the metric is outside the bounds whatever the open requests, sessions and pending steps do. */
+    private boolean staysOutside(MetricQuery query, Observations run, Measurements measurements) {
+        if (run.pendingSteps().stream().map(Step::label).anyMatch(query::isAfter)) {
+            return false;
+        }
+        var until = query.finalUntil(measurements, run.requestsOpenSince());
+        boolean isOfWholeTime = window.isEmpty() || query.row().growth() == MetricTable.Growth.PEAK;
+        if (isOfWholeTime && isAbove(query, query.readLowerBound(until, measurements))) {
+            return true;
+        }
+        var worst = new WorstWindow(query, Reading.none("no window has ended"));
+        window.ifPresent(length -> query.readWindows(length, measurements, (period, reading) -> {
+            if (period.until().compareTo(until) < 0) {
+                worst.add(period, reading);
+            }
+        }));
+        return worst.worstExcess > TOLERANCE;
+    }
 
+    private boolean isAbove(MetricQuery query, Reading reading) {
+        return max.isPresent() && reading.hasValue() && reading.value() - query.parse(max.get()) > TOLERANCE;
+    }
+
+    /** Returns the finding for a reading that is outside the bounds. */
+    private Finding failure(MetricQuery query, Reading reading, boolean isOpen, String suffix) {
+        double value = reading.value();
+        boolean isAbove = isAbove(query, reading);
         double bound = query.parse((isAbove ? max : min).orElseThrow());
         var text = query.metric().format(value);
         if (text.equals(query.metric().format(bound))) {
@@ -346,7 +361,7 @@ public record MetricThreshold(
         return new Finding(
                 name(),
                 /* holds= */ false,
-                /* isOpen= */ !isComplete && !staysOutside,
+                isOpen,
                 detail,
                 reading.at(),
                 /* evidence= */ Optional.empty(),

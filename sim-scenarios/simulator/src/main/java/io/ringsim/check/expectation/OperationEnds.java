@@ -3,6 +3,7 @@ package io.ringsim.check.expectation;
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -140,11 +141,20 @@ public record OperationEnds(
                     name, /* holds= */ true, /* isOpen= */ false, "left out, because " + node + " was not in the ring");
         }
         boolean isOpen = run.startedOperations(operation, node).size() < run.plannedCount(operation, node)
+                || run.pendingSteps().stream().anyMatch(pending -> OperatorAction.matches(pending, operation, node))
                 || attempts.stream()
-                        .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(duration(attempt, run), within));
+                        .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(duration(attempt, run), within))
+                || (!attempts.isEmpty() && mayBeRepeated(attempts.getLast(), run));
         var detail =
                 attempts.isEmpty() ? "the operation never started" : describe(attempts.get(attempts.size() - 1), run);
         return new Finding(name, /* holds= */ false, isOpen, detail).withDecisionTime(decisionTime(attempts));
+    }
+
+    /** Returns whether another attempt may follow: the operator retries a step, and a node repeats its unfinished join. */
+    private boolean mayBeRepeated(TrackedOperation last, Observations run) {
+        boolean isJoinInTime = last.hasEffect(Effect.JOINS) && !TimeLimits.isLate(duration(last, run), within);
+        boolean hasCompleted = last.outcome().map(Outcome::of).equals(Optional.of(Outcome.COMPLETED));
+        return !hasCompleted && (isJoinInTime || run.isRetried(operation, node));
     }
 
     private List<TrackedOperation> attemptsIn(Observations run) {

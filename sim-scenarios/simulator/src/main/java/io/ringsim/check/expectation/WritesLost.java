@@ -10,7 +10,6 @@ import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.verdict.Violation;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.yaml.MappingSchema;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -52,10 +51,9 @@ public record WritesLost(Bounds bounds) implements Expectation {
 
     @Override
     public Finding evaluate(Observations run) {
-        var clients = run.clients();
         var lost = run.lostWrites();
         var finding = bounds.evaluate("acknowledged writes lost", lost.size());
-        var unreadKeys = clients.stream()
+        var unreadKeys = run.clients().stream()
                 .flatMap(workload -> workload.history().unread().stream())
                 .toList();
         var countDetail = unreadKeys.isEmpty()
@@ -70,11 +68,8 @@ public record WritesLost(Bounds bounds) implements Expectation {
         boolean isMet = finding.holds() && isKnown;
         // A lost write is no evidence if the expectation failed because too few were lost or their number is unknown.
         boolean showsLoss = isMet || lost.size() > bounds.max();
-        return new Finding(
-                        finding.name(),
-                        isMet,
-                        finding.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
-                        detail)
+        boolean isOpen = finding.isOpen() && !(finding.holds() && run.hasEndedRequests());
+        return new Finding(finding.name(), isMet, isOpen, detail)
                 .withEvidence(showsLoss ? lost.stream().findFirst() : Optional.empty());
     }
 }

@@ -60,6 +60,7 @@ public final class StatementChecks {
 
     private Optional<Duration> settledAt = Optional.empty();
     private long owedDeliveryCount;
+    private boolean judgesLostWrites = true;
 
     public StatementChecks(RunHistory history, InvariantChecks invariants, List<CqlStep> steps) {
         this.stepWrites = new StepWrites(
@@ -179,9 +180,14 @@ public final class StatementChecks {
                 .toList();
     }
 
+    /** Returns the attempts that have ended, followed by the open ones. */
+    private Stream<StatementAttempt> allAttempts() {
+        return Stream.concat(history.statements().stream(), history.openStatements().stream());
+    }
+
     /** Returns the attempts whose tables are still judged. */
     private List<StatementAttempt> attempts() {
-        return history.statements().stream()
+        return allAttempts()
                 .filter(attempt -> !history.unjudged().contains(attempt.table().id()))
                 .toList();
     }
@@ -207,8 +213,26 @@ public final class StatementChecks {
                 .toList();
     }
 
+    /**
+     * Stops judging the writes that no replica has, and reports them as not checked. Call this if the run ends before
+     * steps or messages that could restore or replace them.
+     */
+    public void skipLostWrites() {
+        int missingCount = lostWrites().size();
+        judgesLostWrites = false;
+        if (missingCount > 0) {
+            invariants.skip(
+                    Check.WRITES_ARE_DURABLE,
+                    "no replica had " + Amounts.count(missingCount, "acknowledged write")
+                            + ", which the rest of the run could have restored or replaced");
+        }
+    }
+
     /** Returns a violation for each row whose last change is an acknowledged write that no replica has. */
     public List<Violation> lostWrites() {
+        if (!judgesLostWrites) {
+            return List.of();
+        }
         var lost = new ArrayList<Violation>();
         for (var attempt : lastWrites()) {
             if (!TableHistory.asWrite(attempt).survives(history)) {
@@ -264,8 +288,8 @@ public final class StatementChecks {
     }
 
     /**
-     * Checks the consistency of the reads and the availability of all statements. Call this method after the last response
-     * has arrived.
+     * Checks the consistency of the reads and the availability of all statements. Call this method when the run has
+     * ended. An attempt that is still open may have taken effect, and need not succeed.
      *
      * @return for each kind of statement, how many attempts were sent, succeeded, and had to succeed
      */
@@ -279,11 +303,13 @@ public final class StatementChecks {
                     countsOf(attempt, /* sent= */ 1, succeeded, /* required= */ 0),
                     RequestCounts::plus);
         }
+        var withOpenAttempts = allAttempts().toList();
         for (var table : tableHistories().values()) {
             var reads = table.checkReads();
             invariants.report(Check.READS_ARE_CONSISTENT, reads.writes());
             invariants.report(Check.READS_ARE_CONSISTENT, reads.deletes());
-            var availability = table.checkAvailability(attempt -> requiredAttempts.get(attempt.number()), attempts);
+            var availability =
+                    table.checkAvailability(attempt -> requiredAttempts.get(attempt.number()), withOpenAttempts);
             invariants.report(Check.REQUESTS_SUCCEED, availability.result());
             for (var attempt : availability.required()) {
                 counts.merge(
