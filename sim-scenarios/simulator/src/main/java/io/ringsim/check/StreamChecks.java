@@ -84,9 +84,10 @@ public record StreamChecks(
                     + Amounts.timestamp(session.ended());
             var failure = streams.failureOf(session);
             var exemption = rules.excuseFailure(failure);
+            var peerEnd = new SessionKey(session.plan(), /* node= */ session.peer(), /* peer= */ session.node());
             if (exemption.isPresent()) {
                 tally.tolerate(ViolationKind.STREAM_FAILED, description + ": " + session.failure(), exemption.get());
-            } else if (!openEnds.contains(new SessionKey(session.plan(), session.peer(), session.node()))) {
+            } else if (!openEnds.contains(peerEnd)) {
                 var message = description + ", but no fault affected it: " + session.failure();
                 tally.addViolation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
                         .withCause(failure.causes().toString()));

@@ -457,7 +457,13 @@ public final class RowsNodeDisk implements NodeDisk {
         if (isMounted) {
             return runningEngine().map(opened -> runUntimed(() -> action.apply(opened)));
         }
-        return Optional.of(openInPlace(shared.schema(), action));
+        try {
+            return Optional.of(openInPlace(shared.schema(), action));
+        } catch (UnreadableDiskException failure) {
+            // An active fault, such as a full disk, keeps the engine from opening intact files. A snapshot has no
+            // faults.
+            return Optional.of(readOrOpenSnapshot(action).orElseThrow(() -> failure));
+        }
     }
 
     private <T> T openInPlace(List<TableMetadata> schema, EngineAction<T> action) {

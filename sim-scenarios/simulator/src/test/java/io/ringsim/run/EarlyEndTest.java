@@ -180,6 +180,16 @@ class EarlyEndTest {
     }
 
     @Test
+    void theFilesOfAStoppedNodeWithAFullDiskAreReadable() {
+        assertNoViolation(run(RING + """
+            workload: { rate: 20/s, for: 20s }
+            timeline:
+              - { at: 1s, fault: disk-full, node: n3, for: 10s }
+              - { at: 2s, fault: kill, node: n3, restart_after: 20s }
+            """, "limits.virtual=3s"));
+    }
+
+    @Test
     void anExpectedLossMayStillHappen() {
         assertUndecidedAt("8s", LOST_ROWS + "expect: [{ acknowledged_writes_lost: { min: 1 } }]");
     }
@@ -202,8 +212,12 @@ class EarlyEndTest {
 
     @Test
     void aNodeMayStillRepeatItsJoin() {
-        assertUndecidedAt("10s", RING + """
-            timeline: [{ at: 0s, do: bootstrap, node: n4 }, { when: n4 streams, fault: kill, node: n4, restart_after: 20s }]
+        assertUndecidedAt("50s", RING + """
+            profile: "4.1"
+            timeline:
+              - { at: 0s, do: bootstrap, node: n4 }
+              - { when: n4 streams, fault: kill, node: n4, restart_after: 2m }
+              - { at: 5m, do: wait }
             expect: [{ operation: bootstrap n4, outcome: failed }, { operation: bootstrap n4, outcome: completed }]
             """);
     }

@@ -251,7 +251,7 @@ public final class StatementChecks {
             }
         }
         lost.addAll(lastLost.values());
-        return lost;
+        return List.copyOf(lost);
     }
 
     private static boolean isStoredOn(NodeInspector node, AcknowledgedWrite write) {
