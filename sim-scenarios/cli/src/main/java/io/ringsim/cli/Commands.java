@@ -65,7 +65,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "Examples:",
             "  ringsim run bootstrap",
             "  ringsim init && ringsim run scenario.yaml",
-            "  ringsim plan add --ring examples/cluster/status.txt --count 3",
+            "  ringsim plan add --ring examples/cluster/status.txt --with examples/cluster/df.txt --count 3",
             "  ringsim help run"
         })
 public final class Commands {

@@ -157,7 +157,8 @@ class BadInputTest {
                         "add-datacenter --dc dc2 --count 2",
                         "remove --node " + dead,
                         "replace --node n4 --dead " + dead)) {
-                    var plan = CommandResult.piped(hostile, ("plan " + change + " --format json --ring -").split(" "));
+                    var plan = CommandResult.piped(
+                            hostile, ("plan " + change + " --free 9TiB --format json --ring -").split(" "));
                     assertThat(plan.exitCode()).as(plan.err()).isIn(0, 1, 2);
                     plan.json()
                             .findValues("commands")

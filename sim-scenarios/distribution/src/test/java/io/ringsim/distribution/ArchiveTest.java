@@ -76,7 +76,9 @@ class ArchiveTest {
 
     @Test
     void plansAChange() throws Exception {
-        assertThat(run("./ringsim plan add --ring examples/cluster/status.txt --count 3"))
+        assertThat(
+                        run(
+                                "./ringsim plan add --ring examples/cluster/status.txt --with examples/cluster/df.txt --count 3"))
                 .contains("Verdict: will work");
     }
 

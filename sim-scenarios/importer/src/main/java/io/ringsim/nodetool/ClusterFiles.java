@@ -249,7 +249,7 @@ public final class ClusterFiles {
         return release.or(() -> config.map(NodeConfig::release).filter(version -> !version.isEmpty()));
     }
 
-    /** Returns the data disk of every node, or an empty map without df. */
+    /** Returns the data disk of each node that an output of df describes. */
     public SortedMap<NodeId, DiskSpace> disks() {
         return Collections.unmodifiableSortedMap(disks);
     }

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 /**
  * The data disks in one or more outputs of {@code df}.
  *
- * @param disks the disk of every node; a node without an output of its own has the fullest disk of the others
+ * @param disks the disk of each node that has an output. Outputs without a name stand for the other nodes, which get the
+ *     fullest disk, if no output has a name or there are as many outputs as nodes.
  * @param usedBytes the used space on the data disk of each named node, and the least on those of unnamed nodes
  */
 record DiskFree(SortedMap<NodeId, DiskSpace> disks, Map<Optional<NodeId>, Long> usedBytes, String summary) {
@@ -71,13 +72,12 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, Map<Optional<NodeId>, Long> 
                     ? likelyDataMounts()
                     : directories.stream().map(this::mountOf).distinct().toList();
             String paths = dataMounts.stream().map(Mount::path).collect(Collectors.joining(" and "));
-            long capacity = dataMounts.stream()
-                    .mapToLong(mount -> mount.space.capacity())
-                    .sum();
-            long free =
-                    dataMounts.stream().mapToLong(mount -> mount.space.free()).sum();
+            var space = dataMounts.stream()
+                    .map(Mount::space)
+                    .reduce(DiskSpace::plus)
+                    .orElseThrow();
             long used = dataMounts.stream().mapToLong(Mount::used).sum();
-            return new Mount(paths + (dataMounts.size() > 1 ? " together" : ""), new DiskSpace(capacity, free), used);
+            return new Mount(paths + (dataMounts.size() > 1 ? " together" : ""), space, used);
         }
 
         private Mount mountOf(String directory) {
@@ -123,14 +123,17 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, Map<Optional<NodeId>, Long> 
             usedBytes.merge(output.node, data.used, Math::min);
         }
         int named = disks.size();
-        nodes.forEach(node -> disks.putIfAbsent(node, fullest.space));
+        if (named == 0 || (usedBytes.containsKey(Optional.<NodeId>empty()) && outputs.size() >= nodes.size())) {
+            nodes.forEach(node -> disks.putIfAbsent(node, fullest.space));
+        }
         return new DiskFree(
                 disks,
                 usedBytes,
                 Amounts.bytes(fullest.space.free()) + " free of " + Amounts.bytes(fullest.space.capacity()) + " on "
                         + fullest.path
                         + (outputs.size() > 1 ? " (the fullest of " + outputs.size() + " disks)" : "")
-                        + describeAssumption(named, nodes.size()));
+                        + describeUnlisted(named, disks.size(), nodes.size())
+                        + (disks.values().stream().anyMatch(DiskSpace::isAmbiguous) ? "; read as df -h, not -H" : ""));
     }
 
     /** Describes the first load that exceeds its disk by more than a factor. An unnamed disk must fit the lowest load. */
@@ -152,9 +155,12 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, Map<Optional<NodeId>, Long> 
                 .findFirst();
     }
 
-    private static String describeAssumption(int namedNodes, int allNodes) {
+    private static String describeUnlisted(int namedNodes, int nodesWithDisks, int allNodes) {
         if (namedNodes == allNodes) {
             return "";
+        }
+        if (nodesWithDisks < allNodes) {
+            return "; unknown for " + Amounts.count(allNodes - namedNodes, "unlisted node");
         }
         return namedNodes == 0
                 ? ", assumed for every node"
@@ -202,7 +208,11 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, Map<Optional<NodeId>, Long> 
                 if (isShare(percentage, free, used) && !isShare(percentage, used, free)) {
                     throw otherColumns(source, number);
                 }
-                current.mounts.add(new Mount(row.group(5).strip(), new DiskSpace(capacity, free), used));
+                var lowestUnits = units.mayBeDecimal(row.group(1)) ? rowUnits.asDecimal() : rowUnits;
+                long lowestCapacity = bytes(row.group(1), lowestUnits, source, number);
+                long lowestFree = bytes(row.group(3), lowestUnits, source, number);
+                var space = new DiskSpace(capacity, free, lowestCapacity, lowestFree);
+                current.mounts.add(new Mount(row.group(5).strip(), space, used));
             }
         }
         if (outputs.isEmpty()) {

@@ -312,7 +312,7 @@ public final class ImportedCluster {
         if (reported.loads().isEmpty()) {
             unknowns.add(Unknown.LOADS);
         }
-        if (files.disks().isEmpty()) {
+        if (!files.disks().keySet().containsAll(tokenRing.nodes())) {
             unknowns.add(Unknown.FREE_SPACE);
         }
         if (tables.stream().anyMatch(table -> table.compaction().isEmpty())) {

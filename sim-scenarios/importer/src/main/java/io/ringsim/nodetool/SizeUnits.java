@@ -13,13 +13,14 @@ import java.util.stream.Stream;
  *
  * @param block the size for which a number without a suffix stands, such as {@code 1K}; empty if it is unknown
  * @param isDecimal whether a suffix such as {@code G} is a power of 1,000
+ * @param isBinary whether a flag shows that it is a power of 1,024, which is also the default
  */
-record SizeUnits(String command, String block, boolean isDecimal) {
-    static final SizeUnits UNKNOWN = new SizeUnits("", "", /* isDecimal= */ false);
+record SizeUnits(String command, String block, boolean isDecimal, boolean isBinary) {
+    static final SizeUnits UNKNOWN = new SizeUnits("", "", /* isDecimal= */ false, /* isBinary= */ false);
     static final SizeUnits BYTES = UNKNOWN.withBlock("1");
 
     /** Stands for several commands of one line whose units differ. */
-    private static final SizeUnits MIXED = new SizeUnits("several", "", /* isDecimal= */ false);
+    private static final SizeUnits MIXED = new SizeUnits("several", "", /* isDecimal= */ false, /* isBinary= */ false);
 
     /** The last command of a pipeline that prints sizes, and its arguments. */
     private static final Pattern COMMAND =
@@ -53,8 +54,9 @@ record SizeUnits(String command, String block, boolean isDecimal) {
         String flags = NESTED_COMMAND.matcher(command.group(2)).replaceAll("");
         var blockSize = BLOCK_SIZE.matcher(flags);
         String block = blockSize.find() && !blockSize.group(1).isEmpty() ? blockSize.group(1) : blockOf(name, flags);
-        return Optional.of(
-                new SizeUnits(name, block, flags.contains(" --si") || (name.equals("df") && hasFlag(flags, 'H'))));
+        boolean isDecimal = flags.contains(" --si") || (name.equals("df") && hasFlag(flags, 'H'));
+        boolean isBinary = !isDecimal && (hasFlag(flags, 'h') || flags.contains(" --human"));
+        return Optional.of(new SizeUnits(name, block, isDecimal, isBinary));
     }
 
     private static String blockOf(String command, String flags) {
@@ -77,7 +79,16 @@ record SizeUnits(String command, String block, boolean isDecimal) {
     }
 
     SizeUnits withBlock(String size) {
-        return new SizeUnits(command, size, isDecimal);
+        return new SizeUnits(command, size, isDecimal, isBinary);
+    }
+
+    /** Returns whether the suffix of a size may be decimal, because neither a flag nor the block size says otherwise. */
+    boolean mayBeDecimal(String size) {
+        return !isBinary && !LoadSize.isDecimal(size) && !block.endsWith(size.substring(size.length() - 1));
+    }
+
+    SizeUnits asDecimal() {
+        return new SizeUnits(command, block, /* isDecimal= */ true, /* isBinary= */ false);
     }
 
     /** Returns whether the unit of a size is unknown: commands disagree, or neither a suffix, a command nor a header gave one. */

@@ -1,6 +1,7 @@
 package io.ringsim.plan;
 
 import static io.ringsim.nodetool.ImportedCluster.Unknown.COMPACTION;
+import static io.ringsim.nodetool.ImportedCluster.Unknown.LOADS;
 import static io.ringsim.nodetool.ImportedCluster.Unknown.SSTABLE_SIZES;
 import static io.ringsim.nodetool.ImportedCluster.Unknown.TABLE_SIZES;
 
@@ -18,7 +19,6 @@ import io.ringsim.operation.Replace;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.KeyspaceSpec;
-import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.sized.Compaction;
@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 /**
  * Bounds the disk space that a change needs, over everything that the input leaves open: the split of the data among
  * tables, the SSTable sizes, and fitted tokens. It starts from the bytes of one simulation, and uses only arithmetic.
+ * A disk of unknown size may be too small for anything beyond its {@linkplain DiskSizes known size}.
  * An instance evaluates one simulation. Not thread-safe.
  */
 final class DiskBounds {
@@ -65,10 +66,25 @@ final class DiskBounds {
      * A disk that is too small for a step in the worst case.
      *
      * @param subject the operation that needs the space; with the real tokens, it may concern another node than the step
+     * @param capacity the bytes that the disk is known to hold
      * @param isCertain whether the step lacks space in the best case too
      */
-    record Shortage(Plan step, String subject, NodeId node, Bytes need, long capacity, boolean isCertain) {
+    record Shortage(
+            Plan step,
+            String subject,
+            NodeId node,
+            Bytes need,
+            long capacity,
+            boolean isSizeUnknown,
+            boolean isCertain) {
         String describe() {
+            if (isSizeUnknown) {
+                return subject + ": " + node
+                        + (need.high > capacity
+                                ? " may need " + Amounts.bytes(Math.round(need.high))
+                                        + ", on a disk that is only known to hold " + Amounts.bytes(capacity)
+                                : " gains data, on a disk of unknown size");
+            }
             return subject + ": " + node + " needs " + Amounts.bytes(Math.round(need.low))
                     + " in the best case and " + Amounts.bytes(Math.round(need.high)) + " in the worst, on a disk of "
                     + Amounts.bytes(capacity);
@@ -78,11 +94,18 @@ final class DiskBounds {
     private final Rehearsal run;
     private final LoadedRing ring;
     private final Scenario scenario;
+    private final DiskSizes sizes;
     private final List<ImportedCluster.Unknown> unknowns;
     private final List<KeyspaceSpec.Table> tables;
     private final boolean isSplitUnknown;
     private final boolean hasWrites;
     private final double usableSpace;
+
+    /** Whether the inputs leave nothing open, so that the simulation decides for every disk of known size. */
+    private final boolean isExact;
+
+    /** Whether the simulation has no data only because no input gives the loads. */
+    private final boolean lacksLoads;
 
     /** The data of each node after the steps that have been evaluated. */
     private final Map<NodeId, Bytes> data = new HashMap<>();
@@ -92,15 +115,11 @@ final class DiskBounds {
 
     private final List<Shortage> shortages = new ArrayList<>();
 
-    /**
-     * Prepares the evaluation of a run.
-     *
-     * @param scenario has the capacities of the disks, which the run itself may lack
-     */
-    DiskBounds(Rehearsal run, Scenario scenario, LoadedRing ring) {
+    DiskBounds(Rehearsal run, DiskSizes sizes, LoadedRing ring) {
         this.run = run;
         this.ring = ring;
-        this.scenario = scenario;
+        this.scenario = run.change().scenario();
+        this.sizes = sizes;
         this.unknowns = ring.unknowns();
         this.tables = scenario.keyspaces().stream()
                 .flatMap(keyspace -> keyspace.tables().stream())
@@ -109,6 +128,8 @@ final class DiskBounds {
         this.hasWrites =
                 tables.stream().anyMatch(table -> table.traffic().writes().peak() > 0);
         this.usableSpace = RingSettings.of(scenario.profile()).storage().checksStreamSpace() ? USABLE_SPACE : 1;
+        this.isExact = missingInputs().isEmpty() && ring.contradictions().isEmpty();
+        this.lacksLoads = unknowns.contains(LOADS) && sum(run.initialBytes().values()) == 0;
     }
 
     /** Returns the inputs that would narrow the bounds, each with its command. Without any, the simulation is exact. */
@@ -147,12 +168,6 @@ final class DiskBounds {
 
     /** Returns the disks that are too small in the worst case, in the order of the steps. Call this only once. */
     List<Shortage> findShortages() {
-        var disk = scenario.model().disk();
-        boolean hasCapacity =
-                disk.capacity() != Model.Disk.UNKNOWN || !disk.capacities().isEmpty();
-        if (!hasCapacity || (missingInputs().isEmpty() && ring.contradictions().isEmpty())) {
-            return List.of();
-        }
         run.initialBytes().forEach((node, bytes) -> data.put(node, new Bytes(bytes, bytes)));
         run.steps().forEach(this::evaluate);
         if (ring.hasFittedTokens() && !run.cleanup().isEmpty()) {
@@ -323,6 +338,17 @@ final class DiskBounds {
      */
     private void checkGrowth(Plan step, NodeId node, Bytes gain, Map<NodeId, Long> received) {
         var held = data.getOrDefault(node, Bytes.NONE);
+        if (sizes.isNew(node) && !sizes.sizeOf(node).isCapacity()) {
+            // The peers' loads exclude the copies of compactions, for which their disks need room too.
+            // A replacement gets the data of the dead node, which its streams exceed only by rounding and overhead.
+            var replaced = step.operation().request(Replace.class).map(replace -> data.get(replace.replaced()));
+            check(
+                    step,
+                    node,
+                    replaced.filter(any -> node.equals(step.node())).orElse(held.plus(gain)),
+                    /* isCertain= */ false);
+            return;
+        }
         var sessions = step.peers().stream()
                 .filter(peer -> peer.to().equals(node))
                 .mapToLong(Plan.PeerPlan::bytes)
@@ -359,7 +385,7 @@ final class DiskBounds {
             var owners =
                     isChoiceOpen(step) ? rackMates(staying, run.steps().get(0).before()) : staying;
             double capacity = owners.stream()
-                    .map(scenario.model().disk()::capacityOf)
+                    .map(sizes::capacityOf)
                     .sorted(Comparator.reverseOrder())
                     .limit(staying.size())
                     .mapToDouble(Long::doubleValue)
@@ -382,6 +408,11 @@ final class DiskBounds {
      * others have shrunk. In the worst case, it is rewritten first, and a snapshot keeps the files that it links.
      */
     private void checkCleanup(Plan step, NodeId node) {
+        boolean rewritesNothing =
+                step.facts().freed() == 0 && tables.stream().noneMatch(KeyspaceSpec.Table::needsCleanup);
+        if (rewritesNothing && !lacksLoads && sizes.isUnknown(node)) {
+            return;
+        }
         var held = data.getOrDefault(node, Bytes.NONE);
         var kept = keptShares(step, node);
         double largest = 0;
@@ -426,7 +457,7 @@ final class DiskBounds {
         boolean isOnlyKeyspace = ring.cluster()
                 .map(cluster -> cluster.files().keyspaceNames().size() == 1)
                 .orElse(true);
-        if ((unknowns.contains(TABLE_SIZES) && !isOnlyKeyspace) || ring.hasFittedTokens()) {
+        if ((unknowns.contains(TABLE_SIZES) && !isOnlyKeyspace) || ring.hasFittedTokens() || sizes.isUnknown(node)) {
             double spread = ring.hasFittedTokens()
                     ? DEVIATIONS
                             * Math.sqrt(2.0 / step.after().ring().tokensOf(node).size())
@@ -468,13 +499,16 @@ final class DiskBounds {
     }
 
     private void check(Plan step, NodeId node, Bytes need, boolean isCertain) {
-        long capacity = scenario.model().disk().capacityOf(node);
-        if (need.high > capacity) {
+        long capacity = sizes.sizeOf(node).bytes();
+        boolean isSizeUnknown = sizes.isUnknown(node);
+        boolean growsByUnknownBytes = lacksLoads && isSizeUnknown && !sizes.isNew(node);
+        if ((need.high > capacity && (isSizeUnknown || !isExact)) || growsByUnknownBytes) {
             String label = step.operation().hasRequestType(Cleanup.class) ? "cleanup " + node : step.label();
             String subject = label + (isChoiceOpen(step) ? ", or the node that the real tokens select" : "");
-            boolean failsAnyway =
-                    (isCertain || need.low > capacity) && ring.contradictions().isEmpty();
-            shortages.add(new Shortage(step, subject, node, need, capacity, failsAnyway));
+            boolean failsAnyway = (isCertain || need.low > capacity)
+                    && !isSizeUnknown
+                    && ring.contradictions().isEmpty();
+            shortages.add(new Shortage(step, subject, node, need, capacity, isSizeUnknown, failsAnyway));
         }
     }
 

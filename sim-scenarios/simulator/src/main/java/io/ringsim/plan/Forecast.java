@@ -6,6 +6,7 @@ import io.ringsim.history.Risks;
 import io.ringsim.history.RunText;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.OperationKind;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,7 @@ import java.util.stream.Stream;
  * @param doubts why the change fails for some values of the unknown inputs
  * @param unknowns the outcomes that were not simulated, and could differ from the verdict
  * @param remedy the forecast of a change that avoids the failure of this one, if RingSim knows such a change
+ * @param onSmallerDisks the forecast for the smaller reading of an ambiguous df, if the verdict depends on the reading
  */
 public record Forecast(
         Rehearsal likely,
@@ -52,7 +55,8 @@ public record Forecast(
         List<Warning> warnings,
         List<String> notes,
         List<String> unknowns,
-        Optional<Forecast> remedy) {
+        Optional<Forecast> remedy,
+        Optional<Forecast> onSmallerDisks) {
     private static final int MAX_SAMPLES = 7;
     private static final int MIN_SAMPLES = 3;
     private static final int MAX_LISTED_ITEMS = 20;
@@ -177,33 +181,65 @@ public record Forecast(
     }
 
     private static boolean isOpen(Rehearsal run) {
-        var shortages = run.decidingShortages();
+        var shortages = run.decidingShortages().stream()
+                .filter(shortage -> !shortage.isSizeUnknown())
+                .toList();
         return !shortages.isEmpty() && shortages.stream().noneMatch(DiskBounds.Shortage::isCertain);
     }
 
     /**
-     * Returns a doubt for each contradiction in the inputs. Without any, returns one for the disk that lacks the most
-     * space in the worst case, or none if all disks suffice.
+     * Returns a doubt for each contradiction in the inputs or, without any, one for the disks of known size that may be
+     * too small. A further doubt covers the disks of unknown size.
      */
     private static List<Doubt> diskDoubts(Rehearsal run, LoadedRing ring) {
-        var shortages = run.decidingShortages();
-        if (shortages.isEmpty() || !ring.contradictions().isEmpty()) {
-            return ring.contradictions().stream()
-                    .map(found ->
-                            new Doubt(found.description(), List.of(found.input().toString())))
-                    .toList();
+        var doubts = new ArrayList<Doubt>();
+        ring.contradictions()
+                .forEach(found -> doubts.add(
+                        new Doubt(found.description(), List.of(found.input().toString()))));
+        var byUnknownSize =
+                run.decidingShortages().stream().collect(Collectors.partitioningBy(DiskBounds.Shortage::isSizeUnknown));
+        var known = byUnknownSize.getOrDefault(false, List.of());
+        if (doubts.isEmpty() && !known.isEmpty()) {
+            doubts.add(new Doubt(describeWorst(known), new DiskBounds(run, run.diskSizes(), ring).missingInputs()));
         }
+        var unknown = byUnknownSize.getOrDefault(true, List.of());
+        if (!unknown.isEmpty()) {
+            doubts.add(new Doubt(describeWorst(unknown), missingSizes(unknown, run, ring)));
+        }
+        return doubts;
+    }
+
+    /** Describes the disk that lacks the most space in the worst case, and names the others. */
+    private static String describeWorst(List<DiskBounds.Shortage> shortages) {
         var worst = Collections.max(
                 shortages,
-                Comparator.comparingDouble(shortage -> shortage.need().high() / shortage.capacity()));
+                Comparator.comparingDouble(shortage -> shortage.need().high() / Math.max(1, shortage.capacity())));
         var others = shortages.stream()
                 .map(DiskBounds.Shortage::node)
                 .filter(node -> !node.equals(worst.node()))
                 .distinct()
                 .toList();
-        return List.of(new Doubt(
-                worst.describe() + (others.isEmpty() ? "" : " (likewise " + RunText.listNames(others) + ")"),
-                new DiskBounds(run, run.change().scenario(), ring).missingInputs()));
+        return worst.describe() + (others.isEmpty() ? "" : " (likewise " + RunText.listNames(others) + ")");
+    }
+
+    /** Returns the inputs that give the sizes of the disks. If df describes some nodes, names the others. */
+    private static List<String> missingSizes(List<DiskBounds.Shortage> shortages, Rehearsal run, LoadedRing ring) {
+        if (ring.imported().isEmpty()) {
+            return List.of("disk size (model.disk.capacity in the scenario, or --free SIZE): df -h");
+        }
+        var members = shortages.stream()
+                .map(DiskBounds.Shortage::node)
+                .filter(run.initialBytes()::containsKey)
+                .distinct()
+                .sorted()
+                .toList();
+        if (ring.disks().isEmpty()) {
+            return List.of(ImportedCluster.Unknown.FREE_SPACE.toString());
+        }
+        return List.of(
+                members.isEmpty()
+                        ? "free space of the new nodes (--free new=SIZE): df -h"
+                        : "free space of " + formatNames(members) + " (--with df.txt): df -h");
     }
 
     private static Forecast forecastRemedy(Change remedy, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
@@ -241,13 +277,51 @@ public record Forecast(
                 sortByRank(warnings),
                 List.copyOf(notes),
                 unknowns,
-                remedy);
+                remedy,
+                /* onSmallerDisks= */ Optional.empty());
+    }
+
+    /**
+     * Returns this forecast with the findings of the same change on smaller disks. Call this if df could be -h or -H,
+     * and the change works with the former: a change that fails on the larger disks also fails on the smaller ones.
+     */
+    public Forecast withSmallerDisks(Change smaller, LoadedRing ring, Rehearsal.Runner runner) {
+        var other = of(
+                smaller,
+                ring,
+                Scope.CLEANUPS,
+                (scenario, listener, purpose, isReported) ->
+                        runner.run(scenario, listener, "df -H", /* isReported= */ false));
+        String condition = "if the sizes are of df -H, ";
+        if (other.verdict().works()) {
+            var kinds = warnings.stream().map(Warning::kind).toList();
+            var added = other.warnings.stream()
+                    .filter(warning -> !kinds.contains(warning.kind()))
+                    .map(warning -> warning.withPrefix(condition));
+            return withFindings(
+                    failures, doubts, Stream.concat(warnings.stream(), added).toList());
+        }
+        var doubt = new Doubt(
+                condition + other.reason().orElseThrow(),
+                List.of("units of df (put its command above its output): df -h or df -H"));
+        return new Forecast(
+                likely,
+                variations,
+                samples,
+                failures,
+                List.of(doubt),
+                warnings,
+                notes,
+                unknowns,
+                remedy,
+                Optional.of(other));
     }
 
     public Forecast withFindings(
             List<Rehearsal.Failure> allFailures, List<Doubt> allDoubts, List<Warning> allWarnings) {
         var ranked = sortByRank(allWarnings);
-        return new Forecast(likely, variations, samples, allFailures, allDoubts, ranked, notes, unknowns, remedy);
+        return new Forecast(
+                likely, variations, samples, allFailures, allDoubts, ranked, notes, unknowns, remedy, onSmallerDisks);
     }
 
     private static List<Warning> sortByRank(List<Warning> warnings) {
@@ -404,7 +478,28 @@ public record Forecast(
         boolean mayLackSpace = likely.shortages().stream()
                 .anyMatch(shortage ->
                         shortage.step().facts().index() == step.facts().index());
-        return mayLackSpace && step.verdict().works() ? PlanVerdict.DEPENDS : step.verdict();
+        boolean mayFail = mayLackSpace
+                || onSmallerDisks.filter(other -> !other.completes(step)).isPresent();
+        return mayFail && step.verdict().works() ? PlanVerdict.DEPENDS : step.verdict();
+    }
+
+    /** Returns whether a step of another forecast of the same change certainly works in this one. */
+    private boolean completes(Plan step) {
+        return plans().stream()
+                .anyMatch(own -> own.facts().index() == step.facts().index()
+                        && verdictOf(own).works());
+    }
+
+    /** Returns what the verdict assumes about the disks of new nodes, and about the cleanups that are only advice. */
+    public List<String> diskAssumptions(LoadedRing ring) {
+        var assumptions = new ArrayList<>(likely.diskSizes().assumptions(plans(), ring));
+        var cleanups = likely.shortages().stream()
+                .filter(shortage -> shortage.isSizeUnknown() && likely.isCleanup(shortage.step()))
+                .toList();
+        if (!cleanups.isEmpty() && change().kind() != Change.Kind.SEQUENCE) {
+            assumptions.add("the cleanups afterwards have room; check it with df -h: " + describeWorst(cleanups));
+        }
+        return assumptions;
     }
 
     /** Returns the doubts that decide the verdict. A change that fails anyway has none. */

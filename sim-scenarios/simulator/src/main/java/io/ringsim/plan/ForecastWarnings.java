@@ -82,7 +82,7 @@ final class ForecastWarnings {
     private static List<Warning> cleanupWarnings(Rehearsal run) {
         var warnings = new ArrayList<Warning>();
         for (var shortage : run.shortages()) {
-            if (run.isCleanup(shortage.step())) {
+            if (run.isCleanup(shortage.step()) && !shortage.isSizeUnknown()) {
                 warnings.add(Warning.of(NO_SPACE, shortage.describe(), /* remedy= */ "", shortage.node()));
             }
         }

@@ -76,7 +76,7 @@ public final class Imports {
 
     /**
      * Returns the model of an imported cluster. A member's capacity is its data plus the free space that df shows, because
-     * other files occupy the rest of its disk. A new node gets the smallest disk.
+     * other files occupy the rest of its disk. A new node gets the smallest disk, if all are known.
      */
     static Model model(LoadedRing loadedRing) {
         var keyspaceNames = loadedRing.keyspaces().stream().map(Keyspace::name).toList();
@@ -94,7 +94,10 @@ public final class Imports {
                 capacities.put(node, Math.max(1, disk.free() + usedBytes));
             }
         });
+        boolean hasAllDisks =
+                capacities.size() == loadedRing.view().ring().nodes().size();
         long smallestCapacity = loadedRing.disks().values().stream()
+                .filter(any -> hasAllDisks)
                 .mapToLong(DiskSpace::capacity)
                 .min()
                 .orElse(Model.Disk.UNKNOWN);

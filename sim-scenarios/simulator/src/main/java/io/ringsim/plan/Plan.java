@@ -17,7 +17,6 @@ import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.WarningKind;
@@ -170,7 +169,7 @@ public record Plan(
     }
 
     /** Returns a copy whose fullest disks have the given capacities, instead of those of the simulation. */
-    Plan withCapacities(Model.Disk disks) {
+    Plan withCapacities(DiskSizes disks) {
         UnaryOperator<OperationFacts.Disk> resize = disk -> new OperationFacts.Disk(
                 disk.node(), disk.bytes(), disk.capacity().map(any -> disks.capacityOf(disk.node())));
         var resized = facts.withFullestDisk(facts.fullestDisk().map(resize))

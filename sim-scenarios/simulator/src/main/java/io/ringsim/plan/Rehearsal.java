@@ -149,20 +149,30 @@ public record Rehearsal(
                 .model()
                 .withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities));
         var scenario = change.scenario().withModel(model);
-        var bounds = new DiskBounds(this, scenario, ring);
+        var sizes = new DiskSizes(scenario, initialBytes);
+        var bounds = new DiskBounds(this, sizes, ring);
         return new Rehearsal(
                 change.withScenario(scenario),
                 result,
-                steps.stream().map(step -> step.withCapacities(disk)).toList(),
-                cleanup.stream().map(step -> step.withCapacities(disk)).toList(),
+                steps.stream().map(step -> step.withCapacities(sizes)).toList(),
+                cleanup.stream().map(step -> step.withCapacities(sizes)).toList(),
                 initialBytes,
                 bounds.findShortages());
+    }
+
+    DiskSizes diskSizes() {
+        return new DiskSizes(change.scenario(), initialBytes);
     }
 
     /** Returns whether a full disk has stopped the run before the last step of the change was complete. */
     boolean isStoppedByFullDisk() {
         return steps.stream().anyMatch(Plan::hasRunOutOfSpace)
                 || result.failure().map(Violation::kind).equals(Optional.of(ViolationKind.DISK_FILLED));
+    }
+
+    /** Returns whether a disk of known size is too small in the worst case. */
+    public boolean mayExceedKnownDisk() {
+        return shortages.stream().anyMatch(shortage -> !shortage.isSizeUnknown());
     }
 
     /** Returns the shortages that decide the verdict. After a single operation, a cleanup is only advice. */

@@ -12,6 +12,7 @@ import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import io.ringsim.nodetool.CassandraVersion;
 import io.ringsim.nodetool.CassandraYaml;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.plan.Imports;
 import io.ringsim.plan.LoadedRing;
@@ -161,8 +162,8 @@ public final class ImportCommand implements Callable<Integer> {
         } else if (!hasTableData(loadedRing) && loadedRing.loads().isEmpty()) {
             shell.printErr("Note: the file reports no load, so the nodes have no data; set data_per_node.");
         }
-        if (loadedRing.disks().isEmpty()) {
-            shell.printErr("Note: the disk capacity is unknown, so no disk fills up; add --with df.txt.");
+        if (loadedRing.unknowns().contains(ImportedCluster.Unknown.FREE_SPACE)) {
+            shell.printErr("Note: a disk of unknown capacity never fills up; add --with df.txt for every node.");
         }
         return loadedRing.toScenario(name);
     }

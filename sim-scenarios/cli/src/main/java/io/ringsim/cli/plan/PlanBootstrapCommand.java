@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
             "The node's tokens come from --tokens, or from the ring file if it shows the node as joining. Otherwise they are allocated as the Cassandra version does it.",
             "",
             "Examples:",
-            "  ringsim plan bootstrap --ring examples/cluster/status.txt --node 10.0.1.13 --rack rack1 --num-tokens 16",
-            "  ringsim plan bootstrap --ring examples/rings/two-datacenters.txt --node 10.0.1.15 --dc dc1 --tokens -42,1042"
+            "  ringsim plan bootstrap --ring examples/cluster/status.txt --with examples/cluster/df.txt --node 10.0.1.13 --rack rack1 --num-tokens 16",
+            "  ringsim plan bootstrap --ring examples/rings/two-datacenters.txt --free 1TiB --node 10.0.1.15 --dc dc1 --tokens -42,1042"
         })
 final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
 

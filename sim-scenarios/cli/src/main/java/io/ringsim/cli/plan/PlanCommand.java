@@ -44,8 +44,8 @@ import picocli.CommandLine.Spec;
                     + " rewriting rows; the plan's notes give that range.",
             "",
             "Examples:",
-            "  ringsim plan add --ring examples/cluster/status.txt --count 3",
-            "  ringsim plan decommission --ring examples/cluster/status.txt --node 10.0.1.12 --format json",
+            "  ringsim plan add --ring examples/cluster/status.txt --with examples/cluster/df.txt --count 3",
+            "  ringsim plan decommission --ring examples/cluster/status.txt --free 2TiB --node 10.0.1.12 --format json",
             "  ringsim plan examples/internals/join.yaml"
         })
 public final class PlanCommand implements Callable<Integer> {
@@ -152,7 +152,7 @@ public final class PlanCommand implements Callable<Integer> {
                 "The replaced node is assumed to be down unless the nodetool output shows it as up.",
                 "",
                 "Example:",
-                "  ringsim plan replace --ring examples/rings/node-down.txt --node 10.0.1.13 --dead 10.0.1.12"
+                "  ringsim plan replace --ring examples/rings/node-down.txt --with examples/cluster/df.txt --node 10.0.1.13 --dead 10.0.1.12"
             })
     static final class ReplaceCommand implements PlanOptions.ChangeFactory {
 

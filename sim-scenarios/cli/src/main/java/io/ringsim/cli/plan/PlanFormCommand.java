@@ -47,8 +47,8 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
     static CommandSpec spec(RequestForm form) {
         var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(form));
         String ringFile = form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt";
-        var example = new StringBuilder(
-                "  ringsim plan " + form.name() + " --ring examples/rings/" + ringFile + " --node 10.0.1.12");
+        var example = new StringBuilder("  ringsim plan " + form.name() + " --ring examples/rings/" + ringFile
+                + " --free 2TiB --node 10.0.1.12");
         for (var field : fields(form)) {
             spec.addOption(option(field).required(field.isRequired()).build());
             if (field.isRequired()) {

@@ -291,11 +291,12 @@ final class PlanOptions {
     }
 
     /** Returns the facts that neither the ring's files nor the options supply. */
-    List<String> unknowns(LoadedRing loaded) {
+    List<String> unknowns(LoadedRing loaded, Scenario planned) {
         return loaded.unknowns().stream()
                 .filter(unknown -> switch (unknown) {
-                    // Only a --free without a name covers every node.
-                    case FREE_SPACE -> freeSpaceValues.stream().allMatch(value -> value.contains("="));
+                    case FREE_SPACE ->
+                        loaded.view().ring().nodes().stream()
+                                .anyMatch(node -> planned.model().disk().capacityOf(node) == Model.Disk.UNKNOWN);
                     case COMPACTION -> compaction.isEmpty();
                     case THROUGHPUT -> !throughputLimits().setsStreamThroughput(modelOverrides());
                     case REPLICATION, LOADS, TABLE_SIZES, SSTABLE_SIZES, SNAPSHOTS, ROWS, SNITCH -> true;
@@ -343,15 +344,8 @@ final class PlanOptions {
         return new ThroughputLimits(throughput, interDcThroughput, entireThroughput, entireInterDcThroughput);
     }
 
-    /**
-     * Returns the change with the disk capacities that result from {@code --free}. If {@code --load} replaces the
-     * reported loads, the nodes keep the free space that df reports, unless {@code --set} gives the capacity.
-     */
-    Change withFreeSpace(Change change, LoadedRing loaded) {
-        boolean replacesReportedLoad = !loads.isEmpty() && !loaded.disks().isEmpty();
-        boolean keepsReportedSpace = replacesReportedLoad && !modelOverrides().setsKey("disk.capacity");
-        return change.withScenario(
-                new FreeSpace(freeSpaceValues, keepsReportedSpace).applyTo(change.scenario(), loaded));
+    FreeSpace freeSpace() {
+        return new FreeSpace(freeSpaceValues, !loads.isEmpty(), modelOverrides().setsKey("disk.capacity"));
     }
 
     /** Parses a size. A number without a unit counts bytes. */

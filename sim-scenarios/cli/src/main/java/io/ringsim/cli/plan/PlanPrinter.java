@@ -193,7 +193,7 @@ final class PlanPrinter {
                         "Fullest disk", disk.map(Object::toString).stream().toList()));
             }
         }
-        if (forecast.likely().shortages().isEmpty()) { // otherwise, a line at the top has the bounds
+        if (!forecast.likely().mayExceedKnownDisk()) { // otherwise, a line at the top has the bounds
             var range = forecast.likely().result().fullestDisk().flatMap(this::describePeak);
             sections.add(new Section("Peak range", range.stream().toList()));
         }

@@ -70,7 +70,11 @@ final class PlanSequenceCommands {
     @Command(
             name = "add",
             description = "Plans the bootstrap of several nodes, one after another, and the final cleanup.",
-            footer = {"", "Example:", "  ringsim plan add --ring examples/cluster/status.txt --count 3"})
+            footer = {
+                "",
+                "Example:",
+                "  ringsim plan add --ring examples/cluster/status.txt --with examples/cluster/df.txt --count 3"
+            })
     static final class Add implements PlanOptions.ChangeFactory {
 
         @Mixin
@@ -100,7 +104,7 @@ final class PlanSequenceCommands {
                 "Dead nodes are removed first. Each further node is taken from the largest rack, so that the largest ownership stays smallest.",
                 "",
                 "Example:",
-                "  ringsim plan shrink --ring examples/cluster/status.txt --count 2"
+                "  ringsim plan shrink --ring examples/cluster/status.txt --free 2TiB --count 2"
             })
     static final class Shrink implements PlanOptions.ChangeFactory {
 
@@ -171,7 +175,7 @@ final class PlanSequenceCommands {
                 "By default, the new datacenter has the nodes, racks and replication factors of the source.",
                 "",
                 "Example:",
-                "  ringsim plan add-datacenter --ring examples/cluster/status.txt --dc dc2 --count 3"
+                "  ringsim plan add-datacenter --ring examples/cluster/status.txt --free new=3TiB --dc dc2 --count 3"
             })
     static final class AddDatacenter implements PlanOptions.ChangeFactory {
 

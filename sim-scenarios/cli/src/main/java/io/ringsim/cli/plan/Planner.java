@@ -5,6 +5,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.experiment.Boundary;
+import io.ringsim.nodetool.DiskSpace;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
@@ -66,9 +67,11 @@ final class Planner {
         try (var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), files.reportDirectory())) {
             var simulated = forecast(change, loaded, options.scope(), runner);
             forecast = isRejected ? asRejected(simulated) : simulated;
-            var unknowns = new ArrayList<>(options.unknowns(loaded));
+            var unknowns =
+                    new ArrayList<>(options.unknowns(loaded, forecast.change().scenario()));
             forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
-            var assumptions = PlanAssumptions.of(loaded, change.scenario(), options.loads());
+            var assumptions = new ArrayList<>(PlanAssumptions.of(loaded, change.scenario(), options.loads()));
+            assumptions.addAll(forecast.diskAssumptions(loaded));
             var measured = options.measuredLoad(change.scenario());
             printer = new PlanPrinter(
                     forecast, loaded, measured, assumptions, unknowns, runner.report(), shell.terminal());
@@ -95,8 +98,16 @@ final class Planner {
     }
 
     private Forecast forecast(Change change, LoadedRing loaded, Forecast.Scope scope, PlanRunner runner) {
-        return options.measuredLoad(change.scenario())
-                .applyTo(Forecast.of(options.withFreeSpace(change, loaded), loaded, scope, runner));
+        FreeSpace freeSpace = options.freeSpace();
+        Scenario sized = freeSpace.applyTo(change.scenario(), loaded);
+        var forecast = Forecast.of(change.withScenario(sized), loaded, scope, runner);
+        if (forecast.verdict().works() && loaded.disks().values().stream().anyMatch(DiskSpace::isAmbiguous)) {
+            Scenario smaller = freeSpace.applyLowestTo(change.scenario(), loaded);
+            if (!smaller.model().disk().equals(sized.model().disk())) {
+                forecast = forecast.withSmallerDisks(change.withScenario(smaller), loaded, runner);
+            }
+        }
+        return options.measuredLoad(change.scenario()).applyTo(forecast);
     }
 
     /**

@@ -58,7 +58,7 @@ class DeadNodesTest {
 
     private record Planned(Verdict verdict, String reason) {
         static Planned of(String scenario, String operation, String... more) {
-            var args = new ArrayList<>(List.of("plan", operation, "--ring", "-", "--format", "json"));
+            var args = new ArrayList<>(List.of("plan", operation, "--ring", "-", "--free", "1TiB", "--format", "json"));
             args.addAll(List.of(more));
             JsonNode json =
                     CommandResult.piped(scenario, args.toArray(String[]::new)).json();

@@ -45,8 +45,10 @@ class OperatorPlansTest {
         return CommandResult.with(Stream.concat(words, Stream.of(more)).toArray(String[]::new));
     }
 
+    /** Returns a plan whose verdict is certain. Its disks are large, unless the line gives their sizes. */
     private static JsonNode json(String line, String... more) {
-        var ran = plan(line + " -F json", more);
+        var ran =
+                plan(line + (line.matches(".*(--free|df.txt|no-space).*") ? "" : " --free 900TiB") + " -F json", more);
         assertThat(ran.exitCode()).as(ran.err()).isIn(0, 1);
         return ran.json();
     }
@@ -78,7 +80,7 @@ class OperatorPlansTest {
                 "shrink --free 10GiB" + SIX + " | will fail | Not enough disk space for stream",
                 "shrink --free 80GiB" + SIX + " | depends | but a major compaction may need",
                 "add --free 1GiB,new=1TiB" + SIX + " | depends | in the worst, on a disk of 101 GiB",
-                "add --profile 4.0" + SIX + " | will work | nodetool setstreamthroughput 800"
+                "add --profile 4.0 --free 1TiB" + SIX + " | will work | nodetool setstreamthroughput 800"
             })
     void theVerdictComesFirstWithItsCause(String line, String verdict, String cause) {
         var ran = plan(line);

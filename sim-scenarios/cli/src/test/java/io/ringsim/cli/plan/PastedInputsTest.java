@@ -205,7 +205,7 @@ class PastedInputsTest {
                         "compaction: LCS",
                         "names datacenter 'Old'",
                         "SSTable counts of 1 table",
-                        "6 TiB free of 16 TiB on /srv/cassandra, also assumed for 11 unlisted nodes")
+                        "6 TiB free of 16 TiB on /srv/cassandra; unknown for 11 unlisted nodes")
                 .doesNotContain("nothing was done");
     }
 

@@ -93,17 +93,17 @@ class PlanBoundsTest {
                 "add-datacenter --dc dc2 --count 3 --load 6GiB --free 15GiB | 3",
                 "add-datacenter --dc dc2 --count 3 --load 6GiB --free 30GiB | 0",
                 "alter --node 10.0.1.11 --replication-factor 4 --free 20GiB | 3",
-                "add --reads 600k/s --writes 200k/s --load 1GiB | 0",
-                "shrink --reads 100/s | 3",
-                "shrink --reads 60k/s --cpu-utilization 20% | 3",
-                "shrink --reads 60k/s --cpu-utilization 20% --disk-utilization 30% | 0",
+                "add --reads 600k/s --writes 200k/s --load 1GiB --free 9TiB | 0",
+                "shrink --free 9TiB --reads 100/s | 3",
+                "shrink --free 9TiB --reads 60k/s --cpu-utilization 20% | 3",
+                "shrink --free 9TiB --reads 60k/s --cpu-utilization 20% --disk-utilization 30% | 0",
                 "shrink --reads 60k/s --cpu-utilization 90% | 1",
                 "shrink --reads 60k/s --set model.cpu.per_request=1ms --set model.cpu.cores=8 | 1",
                 // A cost needs the capacity of its resource, and a capacity alone adds no cost.
                 "shrink --reads 60k/s --set model.cpu.per_request=1ms | 2",
                 "add --reads 60k/s --set model.disk.read_size=64KiB --disk-read 1GiB/s | 2",
                 "add --reads 60k/s --set model.disk.read_size=64KiB --set model.disk.iops=90k | 2",
-                "add --reads 600k/s --load 1GiB --set model.disk.iops=90k | 0",
+                "add --reads 600k/s --load 1GiB --set model.disk.iops=90k --free 9TiB | 0",
                 "shrink --cpu-utilization 20% | 2",
                 "shrink --reads 60k/s --cpu-utilization 120% | 2"
             })
@@ -121,8 +121,8 @@ class PlanBoundsTest {
 
     @Test
     void trafficOnDefaultHardwareChangesNeitherTheVerdictNorTheDuration() {
-        var idle = run("add --count 3" + STATUS).json();
-        var busy = run("add --count 3 --reads 60k/s" + STATUS).json();
+        var idle = run("add --count 3 --free 9TiB" + STATUS).json();
+        var busy = run("add --count 3 --free 9TiB --reads 60k/s" + STATUS).json();
 
         assertThat(busy.get("verdict").asText()).isEqualTo("will work");
         assertThat(busy.at("/load/datacenters/dc1/end").asDouble()).isCloseTo(2.0 / 3, within(0.02));
@@ -144,7 +144,8 @@ class PlanBoundsTest {
 
     @Test
     void anUndecidedCountDoesNotFail() {
-        assertThat(run("shrink --count max --load 1GiB --reads 10k/s" + STATUS).err())
+        assertThat(run("shrink --count max --load 1GiB --free 1TiB --reads 10k/s" + STATUS)
+                        .err())
                 .contains("1 is undecided")
                 .doesNotContain("fails");
     }

@@ -74,6 +74,8 @@ class PlanCommandTest {
                 "127.0.9.4",
                 "--sstables",
                 "22",
+                "--free",
+                "1GiB",
                 "--format",
                 "json");
         JsonNode measured = measured("decommission");
@@ -187,11 +189,32 @@ class PlanCommandTest {
         assertThat(List.of(
                         plan("bootstrap", "before", "--node", "n9", "--num-tokens", "8"),
                         plan("bootstrap", "before", "--node", "n9", "--num-tokens", "8", "--allocation", "even"),
-                        plan("bootstrap", "before", "--node", "n9", "--tokens", "5,-5", "--rack", "r9", "--no-strict"),
-                        plan("decommission", "after", "--node", "127.0.9.4"),
-                        plan("remove", "before", "--node", "127.0.9.1", "--down", "127.0.9.1"),
-                        plan("replace", "before", "--node", "n9", "--dead", "127.0.9.1", "--down", "127.0.9.1"),
-                        plan("rebuild", "before", "--node", "127.0.9.1"),
+                        plan(
+                                "bootstrap",
+                                "before",
+                                "--node",
+                                "n9",
+                                "--tokens",
+                                "5,-5",
+                                "--rack",
+                                "r9",
+                                "--no-strict",
+                                "--free",
+                                "9GiB"),
+                        plan("decommission", "after", "--node", "127.0.9.4", "--free", "9GiB"),
+                        plan("remove", "before", "--node", "127.0.9.1", "--down", "127.0.9.1", "--free", "9GiB"),
+                        plan(
+                                "replace",
+                                "before",
+                                "--node",
+                                "n9",
+                                "--dead",
+                                "127.0.9.1",
+                                "--down",
+                                "127.0.9.1",
+                                "--free",
+                                "9GiB"),
+                        plan("rebuild", "before", "--node", "127.0.9.1", "--free", "9GiB"),
                         CommandResult.with(
                                 "plan",
                                 "move",
@@ -202,7 +225,9 @@ class PlanCommandTest {
                                 "--node",
                                 "10.0.0.2",
                                 "--token",
-                                "42")))
+                                "42",
+                                "--free",
+                                "9TiB")))
                 .allSatisfy(ran -> {
                     assertThat(ran.exitCode()).as(ran.err()).isZero();
                     assertThat(ran.out())

@@ -119,10 +119,11 @@ class PlanFolderTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        cleanup --ring - --node n1                 | 0 | will work             | passed
-        LEAVE --reads 1k/s --cpu-utilization 60% --disk-utilization 10% | 0 | will work, with risks | passed
-        LEAVE --reads 1k/s                         | 3 | depends               | undecided
-        shrink --ring - --count max --reads 1k/s   | 3 | depends               | undecided
+        cleanup --ring - --node n1 --free 1GiB     | 0 | will work             | passed
+        LEAVE --free 1GiB --reads 1k/s --cpu-utilization 60% --disk-utilization 10% | 0 | will work, with risks | passed
+        LEAVE                                      | 3 | depends               | undecided
+        LEAVE --free 1GiB --reads 1k/s             | 3 | depends               | undecided
+        shrink --ring - --count max --free 1GiB --reads 1k/s | 3 | depends               | undecided
         add --ring - --down n2                     | 1 | will fail             | failed
         shrink --ring - --count 2                  | 1 | refused               | failed
         """)

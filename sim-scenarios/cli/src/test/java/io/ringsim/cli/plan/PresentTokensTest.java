@@ -23,7 +23,7 @@ class PresentTokensTest {
         """;
 
     private static JsonNode plan(String scenario, String line) {
-        var ran = CommandResult.piped(scenario, ("plan " + line + " --ring - -F json").split(" ", -1));
+        var ran = CommandResult.piped(scenario, ("plan " + line + " --ring - --free 1GiB -F json").split(" ", -1));
         assertThat(ran.exitCode()).as("%s", ran).isZero();
         return ran.json();
     }

@@ -179,7 +179,8 @@ class SettingSourcesTest {
     @Test
     void aPlanOfAnImportedRingTakesAndChecksOverrides() {
         var ring = CommandResult.captured("ring-after.txt");
-        var plan = "plan decommission --node 127.0.9.4 --replication SimpleStrategy:2 --ring".split(" ", -1);
+        var plan =
+                "plan decommission --free 9GiB --node 127.0.9.4 --replication SimpleStrategy:2 --ring".split(" ", -1);
 
         assertThat(writtenBy(with(plan, ring, "--set=model.ring_delay=7s"))
                         .model()

@@ -39,7 +39,13 @@ class SimulatedPlansTest {
     private Path folder = Path.of("");
 
     private static CommandResult plan(String scenario, String line) {
-        return CommandResult.piped(scenario, ("plan " + line).split(" ", -1));
+        return CommandResult.piped(scenario, withDisks(scenario, "plan " + line));
+    }
+
+    /** Splits a command line. A plan gets large disks, unless the line or the scenario gives their sizes. */
+    private static String[] withDisks(String scenario, String line) {
+        boolean needsDisks = line.startsWith("plan ") && !line.contains("--free") && !scenario.contains("capacity");
+        return (line + (needsDisks ? " --free 1TiB" : "")).split(" ", -1);
     }
 
     private static JsonNode json(String scenario, String line) {
@@ -80,7 +86,7 @@ class SimulatedPlansTest {
 
     private static List<RunResult> simulations(String input, String line) {
         var runner = new CountingRunner();
-        var ran = CommandResult.with(runner, input, line.split(" ", -1));
+        var ran = CommandResult.with(runner, input, withDisks(input, line));
         assertThat(ran.exitCode()).as(ran.err()).isIn(0, 1);
         return runner.results();
     }

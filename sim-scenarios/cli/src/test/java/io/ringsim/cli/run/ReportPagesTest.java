@@ -58,7 +58,7 @@ class ReportPagesTest {
     enum Run {
         README("run @join-and-leave.yaml"),
         FAILED("run %hurry.yaml --seed 1"),
-        PLAN("plan add --ring @cluster/status.txt --count 3"),
+        PLAN("plan add --ring @cluster/status.txt --with @cluster/df.txt --count 3"),
         EXPERIMENT("run %grow.yaml --vary " + THROUGHPUT + "=1MiB/s,unlimited,10MiB/s"),
         WARNED("run %grow.yaml --vary model.disk.capacity=150MiB,1TiB"),
         LARGE("run @large-ring.yaml"),

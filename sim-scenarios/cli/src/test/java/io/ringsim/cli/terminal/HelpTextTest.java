@@ -84,7 +84,8 @@ class HelpTextTest {
                 .orElseThrow();
 
         assertThat(help(plan).replaceAll(" \\\\\\R +", " "))
-                .endsWith("ringsim plan decommission --ring examples/rings/two-datacenters.txt --node 10.0.1.12"
-                        + System.lineSeparator());
+                .endsWith(
+                        "ringsim plan decommission --ring examples/rings/two-datacenters.txt --free 2TiB --node 10.0.1.12"
+                                + System.lineSeparator());
     }
 }
