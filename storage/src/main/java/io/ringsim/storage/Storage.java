@@ -211,6 +211,7 @@ public final class Storage {
                 setup.writing(),
                 tables -> {
                     record.metadata().committed().ifPresent(tables::setReplication); // before the replay can compact
+                    tables.salvage().start(tables.all());
                     startup.onTablesOpened(tables);
                 });
         var schema = record.metadata().schema();

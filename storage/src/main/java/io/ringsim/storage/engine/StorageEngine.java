@@ -143,7 +143,6 @@ public final class StorageEngine implements Closeable {
                     writing,
                     settings.limits());
             var tables = Tables.open(context, schema);
-            context.salvage().start(tables.all());
             beforeReplay.accept(tables);
 
             var report =

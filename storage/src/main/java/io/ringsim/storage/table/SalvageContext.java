@@ -33,7 +33,8 @@ public final class SalvageContext {
     }
 
     /**
-     * Starts to salvage, if that is enabled. Call this once, when all tables are open. Blocks on the disk.
+     * Starts to salvage, if that is enabled. A node calls this once, before the replay; an inspection of its files does not.
+     * Blocks on the disk.
      *
      * @param allTables a live view of the store's tables
      */

@@ -25,6 +25,11 @@ class SalvageTest extends TableWorld {
     private static final String DIRECTORY = "data/shop/orders/";
     private static final List<TokenRange> ALL = List.of(RING);
 
+    @Override
+    void beforeReplay(Tables tables) {
+        tables.salvage().start(tables.all());
+    }
+
     private void restart() throws IOException {
         engine.close();
         world.forget();

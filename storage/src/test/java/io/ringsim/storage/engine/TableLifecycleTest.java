@@ -35,12 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the lifecycle of a table's SSTables: cleanup, streaming, ingest, tombstone purging and quarantine. */
 class TableLifecycleTest extends TableWorld {
-    /** A salvage would end each quarantine. */
-    @Override
-    boolean salvages() {
-        return false;
-    }
-
     @Test
     void cleanupDropsForeignKeysAndKeepsTheOthers() throws IOException {
         write(0, 200, 1);

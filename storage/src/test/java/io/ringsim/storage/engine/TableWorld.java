@@ -68,14 +68,12 @@ abstract class TableWorld {
                 List.of(ORDERS, ITEMS),
                 EngineSettings.simulated()
                         .withSync(SyncMode.batch())
-                        .withSalvagesCorruptTables(salvages())
                         .withCompaction(new CompactionSettings(SizeTiered.defaults(), compactsAutomatically(), 0)),
-                SSTableWriter.Options.DEFAULT);
+                SSTableWriter.Options.DEFAULT,
+                this::beforeReplay);
     }
 
-    boolean salvages() {
-        return true;
-    }
+    void beforeReplay(Tables tables) {}
 
     boolean compactsAutomatically() {
         return false;
