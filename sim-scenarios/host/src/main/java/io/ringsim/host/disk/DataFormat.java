@@ -4,6 +4,7 @@ import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -89,8 +90,15 @@ public final class DataFormat {
                 .read().stream().anyMatch(line -> !line.isBlank() && Long.parseLong(line.strip()) < VERSION);
     }
 
-    /** Writes and fsyncs the version, after which earlier releases refuse the directory. */
-    static void writeVersion(Disk disk) throws IOException {
+    /** Makes earlier releases refuse a directory. On a full disk, uses the {@link Reserve} of its first node. */
+    static void raise(HostDisks disks) throws IOException {
+        Reserve.Write write = () -> writeVersion(disks.ofHost());
+        var nodes = disks.nodes();
+        Reserve.use(
+                nodes.isEmpty() ? disks.ofHost() : disks.of(nodes.getFirst()).disk(), write);
+    }
+
+    private static void writeVersion(Disk disk) throws IOException {
         new LinesFile(disk, FILE).write(List.of(Integer.toString(VERSION), ""));
     }
 

@@ -117,7 +117,7 @@ public final class DirectoryKeeper {
      */
     public void adopt() throws IOException {
         if (hasEarlierFormat()) {
-            DataFormat.writeVersion(disks.ofHost());
+            DataFormat.raise(disks.roots(settings.directory()).getFirst().disks());
             log.info(
                     "{} now has format {}; earlier releases refuse its directory", settings.name(), DataFormat.VERSION);
         }
