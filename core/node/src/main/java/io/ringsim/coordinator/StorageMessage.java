@@ -213,11 +213,7 @@ public sealed interface StorageMessage extends WireMessage {
      *
      * @param isApplied false if the replica has skipped the update, because it is too old
      */
-    record Committed(long id, Ballot ballot, boolean isApplied) implements Response {
-        public Committed(long id, Ballot ballot) {
-            this(id, ballot, /* isApplied= */ true);
-        }
-    }
+    record Committed(long id, Ballot ballot, boolean isApplied) implements Response {}
 
     /** Asks a peer to store a batch in its batchlog, and to replay the batch unless it is removed in time. */
     record StoreBatch(long id, List<Mutation> writes) implements StorageMessage {

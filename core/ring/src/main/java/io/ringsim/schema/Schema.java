@@ -69,7 +69,7 @@ public record Schema(String configured, List<Entry> entries) {
 
     /**
      * Returns the text with which an entry contributes to the schema version. It leaves out the content of the
-     * definition, because releases print that content differently but must agree on the version during an upgrade.
+     * definition, because builds print that content differently, and must agree on the version.
      */
     private static String identityOf(Entry entry) {
         var name = entry.name();

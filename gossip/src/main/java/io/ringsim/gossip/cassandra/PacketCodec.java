@@ -53,7 +53,7 @@ public final class PacketCodec implements MessageCodec {
         if (verb.isGossip()) {
             body = gossipBody.write((GossipMessage) message, details);
         } else {
-            details.put(CLASS_DETAIL, Bytes.utf8(Kinds.nameOf(message.getClass())));
+            details.put(CLASS_DETAIL, Bytes.utf8(message.getClass().getSimpleName()));
             body = Bytes.wrap(BODY_CODEC.write(message));
         }
         var header = message.kind().equals(FILE_CONTENT_KIND) ? PacketHeader.STREAM : PacketHeader.MESSAGE;

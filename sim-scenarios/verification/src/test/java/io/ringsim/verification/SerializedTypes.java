@@ -113,7 +113,7 @@ final class SerializedTypes {
         } else if (type.isSealed()) {
             return new Layout(
                     Layout.Kind.SEALED,
-                    Kinds.of(type).types().stream().map(Kinds::nameOf).toList());
+                    Kinds.of(type).types().stream().map(Class::getSimpleName).toList());
         }
         return new Layout(
                 Layout.Kind.RECORD,
@@ -159,6 +159,7 @@ final class SerializedTypes {
             return raw.getSimpleName();
         }
         var outer = raw.getEnclosingClass();
-        return (outer == null ? raw.getPackageName().replaceAll(".*\\.", "") : nameOf(outer)) + "." + Kinds.nameOf(raw);
+        return (outer == null ? raw.getPackageName().replaceAll(".*\\.", "") : nameOf(outer)) + "."
+                + raw.getSimpleName();
     }
 }

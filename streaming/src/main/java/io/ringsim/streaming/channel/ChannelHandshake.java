@@ -139,7 +139,7 @@ final class ChannelHandshake {
         if (version != VERSION) {
             reply(out, VERSION_UNKNOWN);
             throw new IOException("unsupported data channel version " + version + ", expected " + VERSION
-                    + "; upgrade RingSim on " + (version > VERSION ? "this host" : "the sender"));
+                    + "; run one release of RingSim on all hosts");
         }
         return Bytes.read(request, KEY_BYTES);
     }

@@ -165,7 +165,7 @@ public final class HostNetwork implements Network, AutoCloseable {
         // A local node that is down may have restarted on another host, so its host counts as unknown.
         Address remoteHost = isLocal ? null : host;
         boolean isReliable = channel.guarantee() == Channel.Guarantee.RELIABLE;
-        String kind = Kinds.nameOf(message.getClass());
+        String kind = message.getClass().getSimpleName();
         var body = Bytes.wrap(codec.write(message));
         service.tell(
                 new MessagingService.Dispatch(from, to, channel.name(), isReliable, kind, body, remoteHost, isDown));

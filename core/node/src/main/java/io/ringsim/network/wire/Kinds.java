@@ -23,18 +23,13 @@ public final class Kinds {
         return kinds;
     }
 
-    /** Returns the name under which a subtype is written to peers and to disk. */
-    public static String nameOf(Class<?> type) {
-        return type.getSimpleName();
-    }
-
     private void add(Class<?> type) {
         if (type.isSealed() && !type.isEnum()) {
             for (var permitted : type.getPermittedSubclasses()) {
                 add(permitted);
             }
         } else if (RecordShape.isFinal(type)) {
-            var previous = byName.put(nameOf(type), type);
+            var previous = byName.put(type.getSimpleName(), type);
             if (previous != null && previous != type) {
                 throw new IllegalArgumentException("two subtypes have the same name: " + previous + ", " + type);
             }

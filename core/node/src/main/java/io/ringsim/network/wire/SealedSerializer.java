@@ -11,7 +11,7 @@ final class SealedSerializer extends JsonSerializer<Object> {
     public void serialize(Object value, JsonGenerator out, SerializerProvider provider) throws IOException {
         var kind = value.getClass();
         out.writeStartArray(value, 2);
-        out.writeString(Kinds.nameOf(kind));
+        out.writeString(kind.getSimpleName());
         provider.findValueSerializer(kind).serialize(value, out, provider);
         out.writeEndArray();
     }

@@ -1,9 +1,7 @@
 package io.ringsim.node.log;
 
-import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +24,6 @@ final class GossipedTopology implements TopologySource {
     @Override
     public boolean hasFollowed(long epoch) {
         return true;
-    }
-
-    @Override
-    public RingView viewAt(ClusterMetadata entry) {
-        return local.knowledge().view();
     }
 
     @Override

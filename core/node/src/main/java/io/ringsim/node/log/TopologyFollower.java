@@ -67,11 +67,6 @@ final class TopologyFollower implements TopologySource {
         return epoch <= followedEpoch;
     }
 
-    @Override
-    public RingView viewAt(ClusterMetadata entry) {
-        return entry.topology().view(setup.settings().emptyView());
-    }
-
     /** Once the log has made the node a member, only the log changes its stage and its tokens. */
     @Override
     public boolean letsOperationsSetStage() {

@@ -3,7 +3,6 @@ package io.ringsim.node.log;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.RingView;
 import io.ringsim.spi.Membership;
 import java.util.List;
 
@@ -22,9 +21,6 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
 
     /** Returns whether the node's view of the ring includes the topology changes of all entries up to this epoch. */
     boolean hasFollowed(long epoch);
-
-    /** Returns the view of the ring at an entry, even if the node's own view is still older. */
-    RingView viewAt(ClusterMetadata entry);
 
     /** Returns whether an operation may change the node's stage and tokens. */
     boolean letsOperationsSetStage();

@@ -34,10 +34,6 @@ sealed interface RemovalMessage extends WireMessage {
      */
     record ReplicationDone(NodeId dead, int generation, List<MissingData> missing, Optional<Operation.Failure> failure)
             implements RemovalMessage {
-        public ReplicationDone(NodeId dead, int generation, List<MissingData> missing) {
-            this(dead, generation, missing, Optional.empty());
-        }
-
         public ReplicationDone {
             missing = List.copyOf(missing);
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * <p>The ring has a format once one host of that format has members, and so a migrated directory. Until then, one older
  * host holds all newer hosts back, and an operator who began to roll the upgrade can return to the older release.
- * Afterwards, it is the older host that waits.
+ * Afterwards, an older host is cut off; from format 3 on, it also waits.
  */
 final class FormatGate {
     /** How long a host may be silent before it counts as stopped. An absent host delays an upgrade by this time, once. */

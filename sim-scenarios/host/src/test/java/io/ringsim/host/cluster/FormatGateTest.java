@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FormatGateTest {
     private static final List<String> ADDRESSES = List.of("a:1", "b:1", "c:1");
 
-    private enum Self {
+    enum Self {
         EMPTY,
         UNMIGRATED,
         MIGRATED
