@@ -13,13 +13,8 @@ import java.util.TreeMap;
  * gossip, and the entries of the metadata log do not change it.
  */
 final class GossipedTopology implements TopologySource {
-    private final MetadataLog.Local local;
     /** The dead node that each node in BOOT_REPLACE replaces. The dead node has departed once its replacement is NORMAL. */
     private final SortedMap<NodeId, NodeId> replacedByNode = new TreeMap<>();
-
-    GossipedTopology(MetadataLog.Local local) {
-        this.local = local;
-    }
 
     @Override
     public boolean hasFollowed(long epoch) {

@@ -15,7 +15,7 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
     static TopologySource of(MetadataLog.Setup setup, RegainedRanges regained) {
         return switch (setup.settings().operations().topologyProtocol()) {
             case LOG -> new TopologyFollower(setup, regained);
-            case GOSSIP -> new GossipedTopology(setup.local());
+            case GOSSIP -> new GossipedTopology();
         };
     }
 
