@@ -67,10 +67,12 @@ class FrameSerializerTest {
     void reportsTheConnectionIdOfAFrameFromANewerVersion() {
         for (var frame : frames.subList(0, 4)) {
             var bytes = serializer.toBinary(frame);
-            bytes[0] = 2;
+            bytes[0] = (byte) (Frame.VERSION + 1);
 
             assertThat(serializer.fromBinary(bytes, serializer.manifest(frame)))
-                    .isEqualTo(new Frame.Unreadable(frame.connectionId(), "a frame has version 2, expected 1"));
+                    .isEqualTo(new Frame.Unreadable(
+                            frame.connectionId(),
+                            "a frame has version " + (Frame.VERSION + 1) + ", expected " + Frame.VERSION));
         }
     }
 
@@ -78,7 +80,7 @@ class FrameSerializerTest {
     void readsTheHandshakeOfANewerVersion() {
         for (var frame : frames.subList(4, 7)) {
             var bytes = serializer.toBinary(frame);
-            bytes[0] = 2;
+            bytes[0] = (byte) (Frame.VERSION + 1);
 
             assertThat(serializer.fromBinary(bytes, serializer.manifest(frame))).isEqualTo(frame);
         }
