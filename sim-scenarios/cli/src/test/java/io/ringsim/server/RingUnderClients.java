@@ -39,10 +39,10 @@ final class RingUnderClients {
     }
 
     /** Founds a ring of the hosts h1, h2 and h3. */
-    RingUnderClients(Path folder, Consumer<TestHost> release) throws IOException {
+    RingUnderClients(Path folder) throws IOException {
         this.folder = folder;
         for (int number = 1; number <= seeds.size(); number++) {
-            hosts.add(start(number, release));
+            hosts.add(start(number));
         }
         TestHost.awaitUp(hosts, hosts.size());
     }
@@ -82,13 +82,11 @@ final class RingUnderClients {
         return new TestLan.Place("127.0.0." + number, TestPorts.reserve(), TestPorts.reserve(), List.of());
     }
 
-    /** Starts a host, and does not wait for it to join. */
-    TestHost start(int number, Consumer<TestHost> release) throws IOException {
-        var place = number <= seeds.size() ? seeds.get(number - 1) : place(number);
+    private TestHost start(int number) throws IOException {
+        var place = seeds.get(number - 1);
         var host = TestHost.of(folder, "h" + number, "h" + number, place, seeds, 1);
         host.useLongTimeouts();
         host.option("-Dringsim.host.cql-port=" + cqlPort);
-        release.accept(host);
         host.startCommand();
         return host;
     }
@@ -125,24 +123,12 @@ final class RingUnderClients {
         assertHealthy(session);
     }
 
-    /** Adds a host, and checks the ring afterwards. */
-    void join(Consumer<TestHost> release, CqlSession session) throws IOException {
-        hosts.add(start(hosts.size() + 1, release));
-        assertHealthy(session);
-    }
-
     private void assertHealthy(CqlSession session) {
         TestHost.awaitUp(hosts, hosts.size());
         awaitDriver(session);
         awaitLoad();
         session.getMetadata().getNodes().values().forEach(node -> useAllReplicas(session, node));
         assertThat(failures).isEmpty();
-    }
-
-    void awaitFormat(int format) {
-        Wait.untilAsserted(
-                "the ring uses format " + format,
-                () -> assertThat(hosts).allMatch(each -> gauge(each, "ring_format") == format));
     }
 
     private void awaitDriver(CqlSession session) {
@@ -177,14 +163,5 @@ final class RingUnderClients {
         return session.execute(SimpleStatement.newInstance(cql)
                 .setConsistencyLevel(DefaultConsistencyLevel.ALL)
                 .setNode(coordinator));
-    }
-
-    static int gauge(TestHost host, String name) {
-        return host.page("/metrics")
-                .lines()
-                .filter(line -> line.startsWith("ringsim_" + name + " "))
-                .map(line -> (int) Double.parseDouble(line.substring(line.indexOf(' '))))
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -29,7 +29,7 @@ class RollingUpgradeTest {
     @Test
     void hostsOfOneFormatRollWithoutAFailedRequestAndTheNextFormatWaitsForAllToStop() throws Exception {
         var next = Optional.of(NextRelease.build(folder.resolve("next")));
-        var ring = new RingUnderClients(folder, host -> {});
+        var ring = new RingUnderClients(folder);
         var first = ring.host(1);
 
         ring.run(session -> {
