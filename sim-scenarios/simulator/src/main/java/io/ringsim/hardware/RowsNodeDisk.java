@@ -460,8 +460,10 @@ public final class RowsNodeDisk implements NodeDisk {
         try {
             return Optional.of(openInPlace(shared.schema(), action));
         } catch (UnreadableDiskException failure) {
-            // An active fault, such as a full disk, keeps the engine from opening intact files. A snapshot has no
-            // faults.
+            // An injected full disk keeps the engine from opening intact files. A snapshot lacks that fault.
+            if (!faultHistory.wasFull(Duration.ZERO, Duration.ZERO)) {
+                throw failure;
+            }
             return Optional.of(readOrOpenSnapshot(action).orElseThrow(() -> failure));
         }
     }
