@@ -73,7 +73,7 @@ final class TestHost {
               rack = %s
               nodes = %d
               keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
-              admin { address = "%s", port = %d, token-file = "%s" }
+              admin { address = "%s", port = %d, token-file = "%s", tls-required = off }
               ring-delay = 2s
               internode-tls.secret-file = ${ringsim.host.admin.token-file}
             }

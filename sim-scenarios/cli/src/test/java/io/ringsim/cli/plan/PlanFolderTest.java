@@ -206,7 +206,9 @@ class PlanFolderTest {
         assumeTrue(Browser.find().isPresent(), "needs Chromium");
         String name = "</script><i>x</i>&amp;";
         var ran = plan(
-                RING, "add --ring - --reads 1k/s --cpu-utilization 90% --disk-utilization 10% -F json --rack " + name);
+                RING,
+                "add --ring - --free 1GiB --reads 1k/s --cpu-utilization 90% --disk-utilization 10% -F json --rack "
+                        + name);
         assertThat(ran.exitCode()).as("%s", ran).isZero();
 
         Path profile = Files.createDirectory(out.resolve("profile"));
