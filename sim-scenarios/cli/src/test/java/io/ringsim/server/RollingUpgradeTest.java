@@ -37,7 +37,7 @@ class RollingUpgradeTest {
             ring.restart(3, host -> {}, session);
 
             restart(first, next);
-            awaitLog("h1", "runs format " + FORMAT + ", and this host format " + (FORMAT + 1), "stop all hosts");
+            awaitWaitingFor("h1", FORMAT);
             assertThat(versionFileOf("h1")).hasContent(Integer.toString(FORMAT));
             ring.restart(1, host -> host.useClasses(Optional.empty()), session);
         });
@@ -50,13 +50,15 @@ class RollingUpgradeTest {
                 () -> assertThat(List.of("h1", "h2"))
                         .allSatisfy(name -> assertThat(versionFileOf(name)).hasContent(Integer.toString(FORMAT + 1))));
         ring.host(3).startCommand();
-        awaitLog("h3", "runs format " + (FORMAT + 1) + ", and this host format " + FORMAT, "stop all hosts");
+        awaitWaitingFor("h3", FORMAT + 1);
         restart(ring.host(3), next);
         TestHost.awaitUp(List.of(first, ring.host(2), ring.host(3)), 3);
 
         restart(first, Optional.empty());
         assertThat(first.awaitEnd().code()).isEqualTo(5);
-        awaitLog("h1", "has data format version " + (FORMAT + 1), "Nothing was changed");
+        assertThat(folder.resolve("h1.log"))
+                .content()
+                .contains("has data format version " + (FORMAT + 1), "Nothing was changed");
     }
 
     private static void restart(TestHost host, Optional<Path> classes) throws IOException {
@@ -69,9 +71,11 @@ class RollingUpgradeTest {
         return folder.resolve(host).resolve(DataFormat.FILE);
     }
 
-    private void awaitLog(String host, String... texts) {
+    private void awaitWaitingFor(String host, int otherFormat) {
         Wait.untilAsserted(
-                host + " logs " + texts[0],
-                () -> assertThat(folder.resolve(host + ".log")).content().contains(texts));
+                host + " waits because of a host of format " + otherFormat,
+                () -> assertThat(folder.resolve(host + ".log"))
+                        .content()
+                        .containsPattern("waiting: \\S+ runs format " + otherFormat + ".* stop all hosts"));
     }
 }
