@@ -71,6 +71,18 @@ class SecretFilesTest {
         }
     }
 
+    @Test
+    void theTokensModeIsReportedTogetherWithOtherErrors() throws IOException {
+        var config = write("host.conf", """
+            ringsim.host { name = h1, seeds = ["127.0.0.1:25520"], nodes = many, admin.token-file = "%s" }
+            """.formatted(folder.resolve("secret")));
+        chmod(folder.resolve("secret"), "rw-r--r--");
+
+        assertThat(CommandResult.with("node", "--check", "--config", config.toString())
+                        .err())
+                .contains("nodes", "chmod o-rwx");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -20,6 +20,7 @@ import io.ringsim.host.security.RenewingTls;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
+import io.ringsim.input.SecretFile;
 import io.ringsim.input.Source;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.streaming.channel.DataChannelSettings;
@@ -141,6 +142,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
             keys.checkAdminTls(/* prefix= */ "");
             keys.checkCqlUsers(settings);
         }
+        keys.file("admin.token-file").ifPresent(token -> SecretFile.check(token, problems));
         checkArteryTransport(file, resolved, defaults, problems);
         var akka = buildAkkaConfig(keys, resolved, tls(settings).isPresent());
         var admin = new Admin(
