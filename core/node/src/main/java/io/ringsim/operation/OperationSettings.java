@@ -38,8 +38,8 @@ import org.immutables.value.Value;
  *     ({@code cassandra.reset_bootstrap_progress}); empty if the property is not set (the default)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
  * @param topologyProtocol how the ring changes its topology (default {@link TopologyProtocol#LOG})
- * @param quorumSources whether a replacement or removal streams each range from enough replicas to receive every write
- *     that a quorum acknowledged; otherwise from one replica, as in Cassandra (default true)
+ * @param quorumSources whether a change of the ring streams enough copies of each range that a write on a majority of its
+ *     replicas stays on a majority; otherwise one copy to each new replica, as in Cassandra (default true)
  * @param rules the checks and system keyspaces of a Cassandra version (default {@link TopologyRules#RINGSIM})
  * @param writeSurvey whether a node stays JOINING after it has streamed, until it receives a {@link Join}
  *     ({@code cassandra.write_survey}, default false); only with {@link TopologyProtocol#GOSSIP}

@@ -26,9 +26,9 @@ public enum Improvement {
      */
     METADATA_LOG,
     /**
-     * A replacement or removal streams each range from enough replicas to get every write of a quorum.
+     * A change of the ring streams enough copies that a write on a majority of a range's replicas stays on a majority.
      *
-     * <p>Each range comes from one replica, which may have missed writes.
+     * <p>Each new replica streams from one replica, which may have missed writes. A range without a new replica is not streamed.
      */
     QUORUM_SOURCES,
     /**

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -49,14 +48,6 @@ public record ReplicaChange(TokenRange range, List<NodeId> before, List<NodeId> 
                 .filter(change ->
                         !change.gaining().isEmpty() || !change.losing().isEmpty())
                 .toList();
-    }
-
-    /** Returns the change of only some of the replicas. */
-    public ReplicaChange restrictTo(Predicate<NodeId> isIncluded) {
-        return new ReplicaChange(
-                range,
-                before.stream().filter(isIncluded).toList(),
-                after.stream().filter(isIncluded).toList());
     }
 
     /** Returns the nodes that are members of only one of the rings, or have other tokens in each. */

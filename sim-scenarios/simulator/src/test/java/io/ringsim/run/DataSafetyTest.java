@@ -78,6 +78,18 @@ class DataSafetyTest {
                 .allSatisfy(check -> assertThat(check.tolerated()).isEmpty());
     }
 
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"factor-before-nodes", "removal-without-successor", "drop-datacenter"})
+    void aWriteThatOneReplicaHasMissedIsReadAfterItsReplicasHaveChanged(String name) throws IOException {
+        passing(file(name));
+    }
+
+    @Test
+    void aRemovalDoesNotFinishWithoutARemainingReplicaThatItNeeds() throws IOException {
+        passing(file("remaining-replica-goes-down"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"remove", "assassinate"})
     void oldCopiesAreServedAfterTheOnlyReplicaIsGone(String operation) {

@@ -39,7 +39,8 @@ public record PreparedSchemaStatement(
     private static final int MAX_SCHEMA_BYTES = 2 << 20;
 
     private static final String STREAMING_WARNING = "Streaming to the new replicas continues, and needs no repair. The"
-            + " former replication applies until it has ended; ringsim status shows the change meanwhile.";
+            + " former replication applies until it has ended; ringsim status shows the change meanwhile."
+            + " If a node of a dropped datacenter is down, the writes that only it has are lost.";
 
     private static final WireCodec CODEC = new WireCodec(MAX_SCHEMA_BYTES);
 

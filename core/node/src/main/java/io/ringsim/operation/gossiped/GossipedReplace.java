@@ -11,16 +11,18 @@ import io.ringsim.operation.step.Steps;
 import io.ringsim.operation.topology.ReplaceSteps;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
-import io.ringsim.ring.movement.QuorumSources;
+import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.RingHandover;
 import io.ringsim.spi.Membership.Announce;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * The rest of Cassandra's {@code StorageService.joinTokenRing} for a node replacement, after the {@link ReplaceSteps}.
  * <ol>
  *   <li>Announce the replacement and sleep for the ring delay.
- *   <li>Stream each range from the closest live replica, or from several (see {@link QuorumSources}).
+ *   <li>Stream each range from the closest live replica, or from several (see {@link RingHandover}).
  *   <li>Announce NORMAL, upon which all nodes forget the dead node.
  * </ol>
  *
@@ -101,8 +103,11 @@ record GossipedReplace(GossipedOperations gossip, OperationContext operation, St
         var dead = replace.deadNode();
         Predicate<NodeId> alive = peer -> knowledge.up().contains(peer);
         var plan = replace.movement(knowledge, /* strict= */ false, alive);
-        if (operation.settings().quorumSources()) {
-            plan = new QuorumSources(knowledge.view().ring(), knowledge.keyspaces(), dead, alive).addTo(plan);
+        if (operation.settings().quorumSources() && plan instanceof RangeMovement) {
+            var ring = knowledge.view().ring();
+            var after = replace.request().ringAfter(ring);
+            plan = new RingHandover(ring, after, knowledge.keyspaces(), Optional.of(dead), alive)
+                    .planOf(operation.node());
         }
         return gossip.fetch(
                 replace.request(),

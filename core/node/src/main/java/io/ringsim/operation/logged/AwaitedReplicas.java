@@ -1,14 +1,13 @@
 package io.ringsim.operation.logged;
 
-import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.RingHandover;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -25,23 +24,17 @@ record AwaitedReplicas(Request request, RingKnowledge knowledge, Predicate<NodeI
     /** Returns why the operation has to wait for replicas that may have the only copies of a write. */
     Optional<Refusal> sources() {
         var ring = knowledge.view().ring();
-        var after = request.ringAfter(ring);
-        var datacenter = ring.location(dead()).datacenter();
-        var awaited = new TreeSet<NodeId>();
-        for (var keyspace : knowledge.keyspaces()) {
-            var strategy = keyspace.replication();
-            for (var range : strategy.rangesOf(ring, dead())) {
-                var replicas = strategy.replicas(ring, range.right());
-                if (request instanceof Replace || !replicas.containsAll(strategy.replicas(after, range.right()))) {
-                    var local = replicas.stream()
-                            .filter(node -> ring.location(node).datacenter().equals(datacenter))
-                            .toList();
-                    awaited.addAll(absentQuorum(replicas, ConsistencyLevel.QUORUM, strategy));
-                    awaited.addAll(absentQuorum(local, ConsistencyLevel.LOCAL_QUORUM, strategy));
-                }
-            }
+        var awaited = new RingHandover(
+                        ring, request.ringAfter(ring), knowledge.keyspaces(), request.deadNode(), this::isWithinReach)
+                .absentSources();
+        awaited.removeIf(this::isLost);
+        if (awaited.isEmpty()) {
+            return Optional.empty();
         }
-        return refusal(awaited);
+        var reason = awaited + " are down, and may have the only copies of writes to the ranges of " + dead()
+                + ". Start them. If they are lost too, force the "
+                + (request instanceof Replace ? "replacement" : "removal") + ", and repair the ranges that it reports";
+        return Optional.of(new Refusal(Refusal.Kind.NO_SOURCE, reason, List.copyOf(awaited)));
     }
 
     /** Returns the nodes that are down, and gain a range of the dead node that has another replica. */
@@ -58,29 +51,13 @@ record AwaitedReplicas(Request request, RingKnowledge knowledge, Predicate<NodeI
         return receivers;
     }
 
-    /** Returns the replicas whose writes are out of reach, if they can have acknowledged a write by themselves. */
-    private List<NodeId> absentQuorum(List<NodeId> replicas, ConsistencyLevel level, ReplicationStrategy strategy) {
-        var ring = knowledge.view().ring();
-        var absent = replicas.stream()
-                .filter(node -> isLost(node) || !alive.test(node))
-                .filter(node -> knowledge
+    /** Returns whether a node can stream its writes, or has already streamed them to the other replicas. */
+    private boolean isWithinReach(NodeId node) {
+        return (alive.test(node) && !isLost(node))
+                || knowledge
                         .endingOf(node)
                         .filter(RingTopology.Ending::hasHandedOver)
-                        .isEmpty())
-                .toList();
-        int quorum = level.required(strategy, ring, ring.location(dead()).datacenter());
-        return absent.size() >= quorum ? absent : List.of();
-    }
-
-    private Optional<Refusal> refusal(SortedSet<NodeId> awaited) {
-        awaited.removeIf(this::isLost);
-        if (awaited.isEmpty()) {
-            return Optional.empty();
-        }
-        var reason = awaited + " are down, and may have the only copies of writes to the ranges of " + dead()
-                + ". Start them. If they are lost too, force the "
-                + (request instanceof Replace ? "replacement" : "removal") + ", and repair the ranges that it reports";
-        return Optional.of(new Refusal(Refusal.Kind.NO_SOURCE, reason, List.copyOf(awaited)));
+                        .isPresent();
     }
 
     private boolean isLost(NodeId node) {

@@ -1,7 +1,5 @@
 package io.ringsim.operation.logged;
 
-import io.ringsim.metadata.RingTopology;
-import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationSettings;
@@ -13,13 +11,12 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.ProgressBarrier;
-import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.RingHandover;
 import io.ringsim.ring.movement.Transfer;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,23 +28,34 @@ import java.util.stream.Stream;
 record ChangePlanner(OperationSettings settings, Request request) {
     /** Plans the change as if no other were in progress. */
     MovementPlan plan(RingKnowledge knowledge, Predicate<NodeId> isUp) {
+        return plan(knowledge, isUp, isUp.and(peer -> !knowledge.hasLostData(peer)));
+    }
+
+    /** Returns why the change would be impossible even if all nodes were up and had their data. */
+    Optional<Refusal> refusal(RingKnowledge knowledge) {
+        return plan(knowledge, any -> true, any -> true) instanceof Refusal refusal
+                ? Optional.of(refusal)
+                : Optional.empty();
+    }
+
+    /** Validates the request with Cassandra's plan, and then derives the transfers from the {@link RingHandover}. */
+    private MovementPlan plan(RingKnowledge knowledge, Predicate<NodeId> isUp, Predicate<NodeId> hasData) {
         var ring = knowledge.view().ring();
-        var alive = request.deadNode()
-                .map(dead -> isUp.and(peer -> !peer.equals(dead) && !knowledge.hasLostData(peer)))
-                .orElse(isUp);
-        var plan = request.movement(RingView.of(ring), knowledge.keyspaces(), settings.sourceChoice(isStrict(), alive));
-        if (!settings.quorumSources()) {
+        var dead = request.deadNode();
+        var isSource = hasData.and(peer -> !dead.equals(Optional.of(peer)));
+        var choice = settings.sourceChoice(isStrict(), dead.isPresent() ? isSource : isUp);
+        var plan = request.movement(RingView.of(ring), knowledge.keyspaces(), choice);
+        // The ranges of a dead node that have no source are reported as missing.
+        boolean isRefused =
+                plan instanceof Refusal refusal && !(dead.isPresent() && refusal.kind() == Refusal.Kind.NO_SOURCE);
+        if (isRefused || !settings.quorumSources() || acceptsAnySource()) {
             return plan;
         }
-        boolean mayFillVacancy = request instanceof Bootstrap && hasLostMember(knowledge);
-        if (mayFillVacancy && plan instanceof RangeMovement movement) {
-            return withVacanciesFilled(movement, knowledge, alive);
-        }
-        boolean hasRangeWithoutSource = plan instanceof Refusal refusal && refusal.kind() == Refusal.Kind.NO_SOURCE;
-        return request.deadNode()
-                .map(dead -> new QuorumSources(ring, knowledge.keyspaces(), dead, alive))
-                .map(sources -> hasRangeWithoutSource ? sources.replaceWith(request.node()) : sources.addTo(plan))
-                .orElse(plan);
+        var handover = new RingHandover(ring, request.ringAfter(ring), knowledge.keyspaces(), dead, isSource);
+        var derived = request.isRunByAnotherNode() ? handover.planRemoval() : handover.planOf(request.node());
+        return derived instanceof RangeMovement movement && plan instanceof RangeMovement validated
+                ? new RangeMovement(movement.node(), movement.transfers(), movement.missing(), validated.warnings())
+                : derived;
     }
 
     /** Returns the replicas for which the change waits, unless it is forced or restores no dead node. */
@@ -55,34 +63,6 @@ record ChangePlanner(OperationSettings settings, Request request) {
         return request.awaitsReplicas() && settings.quorumSources()
                 ? Optional.of(new AwaitedReplicas(request, knowledge, knowledge.alive(self)))
                 : Optional.empty();
-    }
-
-    private static boolean hasLostMember(RingKnowledge knowledge) {
-        return knowledge.topology().stream()
-                .flatMap(topology -> topology.departures().stream())
-                .anyMatch(departure -> departure.reason() == RingTopology.Departure.Reason.REMOVED);
-    }
-
-    /**
-     * Adds transfers from all live replicas for each range that has fewer replicas than its replication factor. The joining node
-     * may take the place of a removed replica, and a write that the removed replica acknowledged may be on only one other replica.
-     */
-    private RangeMovement withVacanciesFilled(
-            RangeMovement movement, RingKnowledge knowledge, Predicate<NodeId> alive) {
-        var ring = knowledge.view().ring();
-        var transfers = new LinkedHashSet<>(movement.transfers());
-        for (var keyspace : knowledge.keyspaces()) {
-            for (var change : ReplicaChange.between(ring, request.ringAfter(ring), keyspace.replication())) {
-                boolean isVacancy = change.losing().isEmpty()
-                        && change.before().size() < keyspace.replication().replicationFactor(ring);
-                if (isVacancy) {
-                    for (var source : change.before().stream().filter(alive).toList()) {
-                        transfers.add(new Transfer(keyspace.name(), change.range(), source, request.node()));
-                    }
-                }
-            }
-        }
-        return new RangeMovement(movement.node(), List.copyOf(transfers), movement.missing(), movement.warnings());
     }
 
     boolean skipsStreaming() {

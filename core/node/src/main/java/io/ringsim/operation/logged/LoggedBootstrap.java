@@ -15,6 +15,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Membership.Announce;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The steps of a bootstrap in the metadata log. Steps 5 to 8 are those of every {@link LoggedChange}.
@@ -65,14 +66,14 @@ record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps s
         var change = log.newChange(requestWithTokens);
         // The first plan validates the request against the pending changes of other nodes. The second plan validates
         // the transfers, which ignore those changes. Both assume that all nodes are up.
-        for (var plan : List.of(
-                requestWithTokens.movement(knowledge.view().without(request.node()), knowledge.keyspaces(), sources),
-                change.planner().plan(knowledge, node -> true))) {
-            if (plan instanceof Refusal refusal) {
-                return isBlockedByOtherChange
-                        ? steps.refuse(Operation.Cause.RANGES_MOVING, refusal.reason())
-                        : steps.refuse(refusal);
-            }
+        var plan = requestWithTokens.movement(knowledge.view().without(request.node()), knowledge.keyspaces(), sources);
+        var refusal = plan instanceof Refusal invalid
+                ? Optional.of(invalid)
+                : change.planner().refusal(knowledge);
+        if (refusal.isPresent()) {
+            return isBlockedByOtherChange
+                    ? steps.refuse(Operation.Cause.RANGES_MOVING, refusal.get().reason())
+                    : steps.refuse(refusal.get());
         }
         steps.persistJoining(tokens);
         var boot = new Announce(Status.BOOT, tokens, List.of());

@@ -218,6 +218,10 @@ public final class LoggedChange {
      */
     Behavior<Command> run(
             RingKnowledge knowledge, Location location, Announce announce, Streams streams, Next revalidate) {
+        var impossible = planner.refusal(knowledge);
+        if (impossible.isPresent()) {
+            return steps.refuse(impossible.get());
+        }
         return preparing(knowledge, endpointFor(location, announce), revalidate, started -> {
             Probe.CHANGE_RECORDED.reach();
             steps.setProgress(new ChangeProgress(started, List.of()));
@@ -295,12 +299,14 @@ public final class LoggedChange {
             // The last entry of an earlier attempt may have been chosen after all.
             return isInEffect(knowledge) ? complete(knowledge, streams, List.of()) : failAsAborted(knowledge);
         }
-        if (planner.plan(knowledge, any -> true) instanceof Refusal impossible) {
+        var impossible = planner.refusal(knowledge);
+        if (impossible.isPresent()) {
             return aborting(
                     knowledge,
                     Failure.of(
                             Cause.CONCURRENT_CHANGE,
-                            "the ring has changed, so the change of " + node + " is aborted: " + impossible.reason()));
+                            "the ring has changed, so the change of " + node + " is aborted: "
+                                    + impossible.get().reason()));
         }
         var isSource = knowledge.alive(operation.node()).and(peer -> !corruptSources.contains(peer));
         var plan = missingSources(knowledge)

@@ -176,8 +176,24 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
         if (down.isEmpty()) {
             return Behaviors.same();
         }
+        if (down.stream().anyMatch(replica -> fetchesOwnRange(replica, progress.change()))) {
+            return planning(knowledge, progress, List.of());
+        }
         skipped.addAll(down);
         return removal.finishOrAwaitConfirmations(knowledge, generation, progress.without(down));
+    }
+
+    /** Returns whether a replica fetches a range that it already serves. It would not record that range as incomplete. */
+    private static boolean fetchesOwnRange(NodeId replica, PlannedChange change) {
+        var ring = change.plannedFrom().view().ring();
+        return change.movement().transfers().stream()
+                .filter(transfer -> transfer.to().equals(replica))
+                .anyMatch(transfer -> change.plannedFrom()
+                        .keyspace(transfer.keyspace())
+                        .orElseThrow()
+                        .replication()
+                        .replicas(ring, transfer.range().right())
+                        .contains(replica));
     }
 
     @Override

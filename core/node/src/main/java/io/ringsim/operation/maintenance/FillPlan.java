@@ -7,7 +7,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.ring.movement.QuorumSources;
+import io.ringsim.ring.movement.RingHandover;
 import io.ringsim.spi.Recovery.TableState;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +61,7 @@ record FillPlan(
                 if (!part.complete().isEmpty()) {
                     supplied.addAll(part.ranges());
                 }
-                var sources = new QuorumSources(ring, List.of(keyspace), replica, part.complete()::contains);
-                if (sources.sourcesForOwnRange(replicas, strategy).isEmpty()) {
+                if (!RingHandover.canRefill(ring, keyspace, owned, replica, part.complete()::contains)) {
                     atRisk.addAll(part.ranges());
                     replicas.stream().filter(node -> !states.containsKey(node)).forEach(absent::add);
                 }

@@ -13,8 +13,8 @@ import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
-import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.RingHandover;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
@@ -25,8 +25,8 @@ import java.util.function.Function;
 
 /**
  * One node's share of a dead node's removal, like Cassandra's {@code StorageService.restoreReplicaCount}. Fetches the
- * ranges that this node gains from live replicas, then sends the removal coordinator a confirmation that lists any data
- * it could not fetch. The confirmation is resent until acknowledged, except while the coordinator is down.
+ * ranges that this node gains or must complete from live replicas, then sends the removal coordinator a confirmation
+ * that lists any data it could not fetch. The confirmation is resent until acknowledged, except while the coordinator is down.
  */
 final class RestoreReplicas {
     /** The time to wait for an acknowledgement before resending (the request timeout in Cassandra). */
@@ -131,13 +131,16 @@ final class RestoreReplicas {
         var alive =
                 knowledge.alive(setup.node()).and(node -> !node.equals(setup.dead()) && !knowledge.hasLostData(node));
         var sources = setup.settings().sourceChoice(/* strict= */ false, alive);
-        var plan = RangeMovement.remove(knowledge.viewToPlanOn(), knowledge.keyspaces(), setup.dead(), sources);
-        if (setup.settings().quorumSources()) {
-            plan = new QuorumSources(knowledge.view().ring(), knowledge.keyspaces(), setup.dead(), alive).addTo(plan);
+        var view = knowledge.viewToPlanOn();
+        if (!(RangeMovement.remove(view, knowledge.keyspaces(), setup.dead(), sources) instanceof RangeMovement plan)) {
+            return new RangeMovement(setup.dead(), List.of(), List.of(), List.of());
         }
-        return plan instanceof RangeMovement movement
-                ? movement
-                : new RangeMovement(setup.dead(), List.of(), List.of(), List.of());
+        if (!setup.settings().quorumSources()) {
+            return plan;
+        }
+        var after = view.ringAfterAllLeft().without(setup.dead());
+        return new RingHandover(view.ring(), after, knowledge.keyspaces(), Optional.of(setup.dead()), alive)
+                .planRemoval();
     }
 
     /** Waits for the stream plan to finish, then sends the confirmation, even if the plan has failed. */

@@ -59,11 +59,18 @@ class ReplicaHandoverTest {
 
             for (var change :
                     ReplicaChange.between(RING, before, after).stream().limit(2).toList()) {
-                for (var group : List.of(change, change.restrictTo(IN_DC1), change.restrictTo(IN_DC1.negate()))) {
+                for (var group : List.of(change, restrict(change, IN_DC1), restrict(change, IN_DC1.negate()))) {
                     assertKeepsShares(group, transfers);
                 }
             }
         }
+    }
+
+    private static ReplicaChange restrict(ReplicaChange change, Predicate<NodeId> isIncluded) {
+        return new ReplicaChange(
+                change.range(),
+                change.before().stream().filter(isIncluded).toList(),
+                change.after().stream().filter(isIncluded).toList());
     }
 
     private static ReplicationStrategy randomStrategy(Random random) {
@@ -116,7 +123,7 @@ class ReplicaHandoverTest {
 
         assertThat(movement.missing()).hasSize(5).allMatch(data -> IN_DC1.test(data.replica()));
         for (var change : ReplicaChange.between(RING, before, after)) {
-            assertThat(countReached(change.restrictTo(IN_DC1), 1, movement.transfers()))
+            assertThat(countReached(restrict(change, IN_DC1), 1, movement.transfers()))
                     .isEqualTo(3);
         }
     }

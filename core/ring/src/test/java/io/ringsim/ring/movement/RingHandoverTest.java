@@ -7,14 +7,13 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.Proximity;
 import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.ring.RingView;
 import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class QuorumSourcesTest {
+class RingHandoverTest {
     private static final NodeId DEAD = new NodeId("n1");
     private static final ReplicationStrategy THREE_IN_EACH =
             new NetworkTopologyStrategy(new TreeMap<>(Map.of("dc1", 3, "dc2", 3)));
@@ -63,9 +62,8 @@ class QuorumSourcesTest {
         }
         var keyspaces = List.of(new Keyspace("k", strategy));
         Predicate<NodeId> alive = node -> !node.equals(DEAD) && !List.of(down).contains(node.value());
-        var choice = SourceChoices.withAlive(SourceChoice.relaxed(Proximity.BY_LOCATION), alive);
-        var plan = RangeMovement.replace(
-                RingView.of(ring), keyspaces, DEAD, new NodeId("n9"), ring.location(DEAD), choice);
-        return (RangeMovement) new QuorumSources(ring, keyspaces, DEAD, alive).addTo(plan);
+        var replacement = new NodeId("n9");
+        var after = ring.without(DEAD).with(replacement, ring.location(DEAD), ring.tokensOf(DEAD));
+        return (RangeMovement) new RingHandover(ring, after, keyspaces, Optional.of(DEAD), alive).planOf(replacement);
     }
 }
