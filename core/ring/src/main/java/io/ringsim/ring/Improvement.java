@@ -144,6 +144,14 @@ public enum Improvement {
      * <p>It is {@code periodic}, every 10 s.
      */
     SYNCS_BEFORE_ACKNOWLEDGING,
+
+    /**
+     * The fsynced position of the commit log is recorded beside its segments, so a node does not start if its newest
+     * entries are damaged or cut off.
+     *
+     * <p>Replay tolerates an unreadable end of the last segment.
+     */
+    MARKS_SYNCED_POSITION,
     /**
      * Paxos state is fsynced in every sync mode, and moves with its range.
      *

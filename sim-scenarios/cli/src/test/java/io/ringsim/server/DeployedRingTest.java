@@ -305,6 +305,7 @@ class DeployedRingTest {
                             "data/identity-*",
                             "data/shop/orders/manifest",
                             "commitlog/identity-*",
+                            "commitlog/synced",
                             "commitlog/CommitLog-*.log");
         }
     }

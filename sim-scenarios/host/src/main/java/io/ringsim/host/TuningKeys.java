@@ -27,7 +27,10 @@ final class TuningKeys {
 
     Tuning read() {
         var profile = profile();
-        var tuning = defaults(profile).with(profile.withImprovements(engine()).withSalvagesCorruptTables(true));
+        var tuning = defaults(profile)
+                .with(profile.withImprovements(engine())
+                        .withSalvagesCorruptTables(true)
+                        .withMarksSyncedPosition(true));
         for (var setting : SettingTable.ofRealNodes()) {
             tuning = readSetting(setting, tuning, profile);
             if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {

@@ -52,6 +52,13 @@ public final class CommitLog implements Closeable {
 
     private volatile CommitLogPosition writtenPosition;
     private volatile CommitLogPosition durablePosition;
+
+    /** Held while the {@link SyncMark} is written. No append or fsync of a segment waits for it. */
+    private final ReentrantLock markLock = new ReentrantLock();
+
+    /** The position in the {@link SyncMark}. */
+    private volatile CommitLogPosition markedPosition;
+
     /** The reason why the log rejects all writes: an fsync has failed, or the log is closed. */
     private volatile @Nullable IOException failure;
 
@@ -65,6 +72,7 @@ public final class CommitLog implements Closeable {
         this.current = Section.placeholder(generation);
         this.writtenPosition = current.endPosition();
         this.durablePosition = writtenPosition;
+        this.markedPosition = new CommitLogPosition(generation, 0);
     }
 
     /**
@@ -292,6 +300,31 @@ public final class CommitLog implements Closeable {
         }
     }
 
+    /** Returns whether {@link #markSynced} has a new position to record, and would not wait for an earlier call. */
+    public boolean needsSyncMark() {
+        return durablePosition.isAfter(markedPosition) && !markLock.isLocked();
+    }
+
+    /**
+     * Records the durable position outside the segments, so that replay reports later damage to the newest entries as
+     * corruption. Blocks on an fsync, for which no write waits. Does nothing if the disk has no space for the first mark.
+     */
+    public void markSynced() throws IOException {
+        markLock.lock();
+        try {
+            var durable = durablePosition;
+            if (durable.isAfter(markedPosition)) {
+                boolean isFirst = markedPosition.equals(new CommitLogPosition(generation, 0));
+                segments.write(new SyncMark(generation, durable), isFirst);
+                markedPosition = durable;
+            }
+        } catch (NoSpaceLeftException full) {
+            // The next call tries again.
+        } finally {
+            markLock.unlock();
+        }
+    }
+
     /** Replaces the observer of this log. */
     public void observe(CommitLogObserver newObserver) {
         segments.observe(newObserver);
@@ -418,7 +451,7 @@ public final class CommitLog implements Closeable {
     }
 
     /**
-     * Fsyncs the log and writes an end marker, so that replay reports any damaged byte as corruption. A failed call can
+     * Fsyncs the log, and writes an end marker, so that replay reports any damaged byte as corruption. A failed call can
      * be retried.
      */
     @Override

@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * <p>Unreadable data is either corruption or a torn write, depending on whether it was ever fsynced. Each marker
  * records the durable position at the time it was written. If a later marker of the same log generation, in this
- * segment or a later one, covers the unreadable data, the data is corrupt. Otherwise the crash came before the fsync,
- * and the segment ends there.
+ * segment or a later one, or the {@link SyncMark} covers the unreadable data, the data is corrupt. Otherwise the crash
+ * came before the fsync, and the segment ends there.
  */
 public final class LogReplay {
     private static final String REMEDY = "restore the file from a backup, or start once with"
@@ -29,11 +29,14 @@ public final class LogReplay {
     private final String directory;
     private final ReplayPolicy policy;
     private final ReplayedWrites replayedWrites;
+    private final Optional<SyncMark> syncMark;
     private final List<ReplayReport.SkippedRegion> torn = new ArrayList<>();
     private final List<ReplayReport.SkippedRegion> corrupt = new ArrayList<>();
     private final List<Long> segmentNumbers = new ArrayList<>();
 
-    private LogReplay(Disk disk, String directory, ReplayPolicy policy, ReplayedWrites replayedWrites) {
+    private LogReplay(Disk disk, String directory, ReplayPolicy policy, ReplayedWrites replayedWrites)
+            throws IOException {
+        this.syncMark = SyncMark.read(disk, directory);
         this.disk = disk;
         this.directory = directory;
         this.policy = policy;
@@ -182,12 +185,12 @@ public final class LogReplay {
     }
 
     /**
-     * Returns true if a marker records that the log was fsynced beyond this offset of the segment. Searches the rest of
-     * this segment, and then loads and searches the later segments of the same generation.
+     * Returns true if the sync mark or a marker records that the log was fsynced beyond this offset of the segment.
+     * Searches the rest of this segment, and then loads and searches the later segments of the same generation.
      */
     private boolean wasSynced(SegmentBytes segment, int offset) throws IOException {
         var position = new CommitLogPosition(segment.number(), offset);
-        if (segment.recordsSyncAfter(position, offset)) {
+        if (syncMark.filter(mark -> mark.covers(position)).isPresent() || segment.recordsSyncAfter(position, offset)) {
             return true;
         }
         for (long number : segmentNumbers) {

@@ -72,6 +72,9 @@ final class LogSegments {
                 }
             }
         }
+        // The mark must not cover a new segment, even if its own segments were deleted.
+        SyncMark.read(disk, directory)
+                .ifPresent(mark -> segments.skipNumbersUpTo(mark.durable().segment()));
         if (!segments.replayedFiles.isEmpty()) {
             disk.syncDirectory(directory);
         }
@@ -233,6 +236,14 @@ final class LogSegments {
             neededSegments.put(path(directory, SegmentFormat.fileName(segment.number())), segment.number());
         }
         return neededSegments;
+    }
+
+    /** Writes and fsyncs the mark, and the directory too for the log's first mark. Needs no lock. */
+    void write(SyncMark mark, boolean isFirst) throws IOException {
+        mark.write(disk, directory);
+        if (isFirst) {
+            disk.syncDirectory(directory);
+        }
     }
 
     Inventory inventory() {

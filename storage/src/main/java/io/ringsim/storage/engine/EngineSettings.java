@@ -29,6 +29,8 @@ import org.immutables.value.Value;
  *     of after {@code gc_grace_seconds} alone, as Cassandra does (default true)
  * @param salvagesCorruptTables whether a table replaces a corrupt SSTable with its readable partitions;
  *     otherwise it stays quarantined (default true)
+ * @param marksSyncedPosition whether the fsynced position of the commit log is recorded beside its segments, so that
+ *     replay can tell damage to the newest entries from a torn write (default true)
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
@@ -47,6 +49,7 @@ public record EngineSettings(
         boolean keepsTombstonesForStreams,
         boolean purgesAfterRepair,
         boolean salvagesCorruptTables,
+        boolean marksSyncedPosition,
         AutoSnapshot autoSnapshot,
         ResourceLimits limits)
         implements WithEngineSettings {
@@ -104,6 +107,7 @@ public record EngineSettings(
                 /* keepsTombstonesForStreams= */ true,
                 /* purgesAfterRepair= */ true,
                 /* salvagesCorruptTables= */ true,
+                /* marksSyncedPosition= */ true,
                 AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }

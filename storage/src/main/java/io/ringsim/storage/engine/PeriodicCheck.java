@@ -10,9 +10,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The housekeeping that a {@link StorageEngine} runs once a second on the commit log queue. It drops fully expired SSTables,
- * samples the disk space, starts the flushes that are due, and frees commit log segments.
+ * The housekeeping that a {@link StorageEngine} runs once a second on the commit log queue. It records the synced
+ * position of the log, drops fully expired SSTables, samples the disk space, starts the flushes that are due, and frees
+ * commit log segments.
  *
+ * @param marksSyncedPosition see {@link EngineSettings#marksSyncedPosition}
  * @param idleGate see {@link StorageEngine#schedulePeriodic}
  * @param isStopped returns whether the engine is closed, which ends the checks
  */
@@ -22,6 +24,7 @@ record PeriodicCheck(
         RecoveredLog recoveredLog,
         DiskSpaceSampler sampler,
         FlushTriggers flushTriggers,
+        boolean marksSyncedPosition,
         Consumer<Runnable> idleGate,
         BooleanSupplier isStopped) {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -43,6 +46,7 @@ record PeriodicCheck(
         if (isStopped.getAsBoolean()) {
             return false;
         }
+        maybeMarkSynced();
         tables.all().forEach(TableStore::dropExpiredSSTables);
 
         sampler.measure();
@@ -56,6 +60,18 @@ record PeriodicCheck(
         recoveredLog.discardIfFlushed(context.disk(), tables);
         tables.updateInventory(recoveredLog.log().inventory());
         return true;
+    }
+
+    /** Uses another queue than the log's, where acknowledgements would wait for the fsync of the mark. */
+    private void maybeMarkSynced() {
+        var log = recoveredLog.log();
+        if (marksSyncedPosition && log.needsSyncMark()) {
+            Io.Task<Boolean> mark = () -> {
+                log.markSynced();
+                return true;
+            };
+            context.io().run(Io.TaskQueue.READ, mark, Io.Outcome.of(any -> {}, context.work()::recordFailure));
+        }
     }
 
     /** Frees as much of the commit log as a full disk allows. */

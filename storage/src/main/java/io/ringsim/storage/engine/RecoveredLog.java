@@ -20,12 +20,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The tables' view of the commit log, both during replay and after the log is open for writes. Recovery replays the
  * mutations that are not in SSTables and flushes them, so that the old segments can be discarded.
  */
 final class RecoveredLog implements CommitLogAccess {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveredLog.class);
+
     private volatile @Nullable CommitLog log;
     /** The position of the last replayed mutation, which stands for the end of the log until the log is open. */
     private CommitLogPosition lastReplayed = CommitLogPosition.NONE;
@@ -59,6 +63,8 @@ final class RecoveredLog implements CommitLogAccess {
                 partitioner,
                 table -> tables.find(table).flatMap(this::flushedPositions),
                 (mutation, position) -> apply(mutation, position, disk, tables, settings));
+        report.torn().forEach(region -> LOG.info("ignoring a torn write: {}", region));
+        report.corrupt().forEach(region -> LOG.warn("skipping acknowledged writes, so repair this node: {}", region));
         var openLog = CommitLog.open(disk, directory, settings.commitLog(), highestKnownPosition(tables), writeBehind);
         openLog.setSegmentInUseCheck(segment -> tables.all().stream().anyMatch(store -> store.needsSegment(segment)));
         log = openLog;

@@ -87,6 +87,7 @@ public final class StorageEngine implements Closeable {
                         recoveredLog,
                         sampler,
                         flushTriggers,
+                        settings.marksSyncedPosition(),
                         this::schedulePeriodic,
                         writePath::isStopped)
                 .schedule();
@@ -333,6 +334,9 @@ public final class StorageEngine implements Closeable {
         writePath.stop();
         try {
             log.close();
+            if (settings.marksSyncedPosition()) {
+                log.markSynced();
+            }
             tables.updateInventory(log.inventory());
         } finally {
             tables.close();

@@ -46,7 +46,7 @@ final class WatchedDisk implements Disk {
     }
 
     private DiskFile watched(String path, DiskFile file) {
-        return path.startsWith("commitlog/") ? new Watched(file) : file;
+        return path.startsWith("commitlog/") && !path.equals("commitlog/synced") ? new Watched(file) : file;
     }
 
     @Override

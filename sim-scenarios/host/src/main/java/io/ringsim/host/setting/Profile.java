@@ -104,6 +104,7 @@ public enum Profile {
                 .withKeepsTombstonesForStreams(has(Improvement.KEEPS_TOMBSTONES_FOR_STREAMS))
                 .withPurgesAfterRepair(has(Improvement.PURGES_AFTER_REPAIR))
                 .withSalvagesCorruptTables(has(Improvement.SALVAGES_CORRUPT_TABLES))
+                .withMarksSyncedPosition(has(Improvement.MARKS_SYNCED_POSITION))
                 .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
     }
 
