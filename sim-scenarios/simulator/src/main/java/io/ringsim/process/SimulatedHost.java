@@ -520,7 +520,15 @@ public final class SimulatedHost implements HostDisks {
                                 blocksHost || waiting.request().node().equals(node))
                         .toList();
                 pendingJoins.removeAll(answeredJoins);
-                answeredJoins.forEach(waiting -> waiting.replyTo().tell(outcome));
+                for (var waiting : answeredJoins) {
+                    Runnable reply = () -> waiting.replyTo().tell(outcome);
+                    if (waiting.request().node().equals(node)) {
+                        reply.run();
+                    } else {
+                        // Later, so that the operator reacts to the cause, and not to a node that it blocks.
+                        simulation.events().schedule(Duration.ofMillis(1).toNanos(), reply);
+                    }
+                }
                 ring.operationTracker().onJoinAttempted(ring.node(node), outcome);
             }
         }
