@@ -269,7 +269,7 @@ public interface Operation {
         METADATA_REJECTED,
         /** A node has a corrupt SSTable, or has lost data to one. A repair restores the data. */
         CORRUPT_REPLICA,
-        /** A repair cannot restore a corrupt table, because too few of its other replicas are healthy. */
+        /** Too few replicas hold some keys completely. Restore the files, or accept the loss with {@link Repair#withForce}. */
         NO_HEALTHY_REPLICA,
         /** The disk of a node is full. */
         DISK_FULL,

@@ -48,6 +48,7 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                             Kind.TOKEN,
                             "end of the range to repair; the range must lie within one range of the node",
                             "42"),
+                    Field.flag("force", "accept the loss of keys that too few replicas hold completely"),
                     Field.flag("incremental", "not supported: every repair is a full repair")),
             Repair::read);
 
@@ -96,6 +97,18 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         return withOptions(optionsBuilder().isPreview(true));
     }
 
+    /**
+     * {@return a copy that accepts the loss of the keys that too few replicas hold completely} The replicas then serve what
+     * they can still read, and delete their corrupt files. <strong>Writes may be lost, and deleted rows may return.</strong>
+     * The outcome lists those ranges as missing. Without force, they keep rejecting reads, and the repair fails with {@link
+     * Operation.Cause#NO_HEALTHY_REPLICA}.
+     *
+     * <p>All replicas of those ranges must take part. A forced preview is rejected, as is force in a Cassandra profile.
+     */
+    public Repair withForce() {
+        return withOptions(optionsBuilder().isForced(true));
+    }
+
     private RepairOptionsBuilder optionsBuilder() {
         return new RepairOptionsBuilder().from(options);
     }
@@ -124,7 +137,8 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                         values.nodes("hosts"),
                         values.tokens("start_token"),
                         values.tokens("end_token"),
-                        values.flag("incremental")));
+                        values.flag("incremental"),
+                        values.flag("force")));
     }
 
     @Override
@@ -146,6 +160,7 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                 FormValues.flag("sequential", options.parallelism() == RepairOptions.Parallelism.SEQUENTIAL),
                 FormValues.flag("dc_parallel", options.parallelism() == RepairOptions.Parallelism.DATACENTER_PARALLEL),
                 FormValues.flag("preview", options.isPreview()),
+                FormValues.flag("force", options.isForced()),
                 FormValues.flag("incremental", options.isIncremental()));
     }
 

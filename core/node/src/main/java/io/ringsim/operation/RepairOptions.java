@@ -24,6 +24,7 @@ import org.immutables.value.Value;
  *     ranges
  * @param end the inclusive end token of the range to repair ({@code -et}), as a single element; empty for all ranges
  * @param isIncremental whether to repair only unrepaired data; not supported, so such a request is rejected
+ * @param isForced whether to accept the loss of data that too few replicas hold completely: see {@link Repair#withForce}
  */
 @API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
@@ -37,7 +38,8 @@ public record RepairOptions(
         List<NodeId> hosts,
         List<Token> start,
         List<Token> end,
-        boolean isIncremental) {
+        boolean isIncremental,
+        boolean isForced) {
     /** Determines how many replicas of a range build their Merkle trees at the same time. */
     public enum Parallelism {
         /** All replicas at once. */
@@ -58,7 +60,8 @@ public record RepairOptions(
             List.of(),
             List.of(),
             List.of(),
-            /* isIncremental= */ false);
+            /* isIncremental= */ false,
+            /* isForced= */ false);
 
     /** Creates the options with unmodifiable copies of the lists. */
     @API(status = API.Status.INTERNAL)

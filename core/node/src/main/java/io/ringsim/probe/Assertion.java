@@ -103,7 +103,8 @@ public enum Assertion {
             "storage",
             "The use of a size-only disk is the sum of its SSTables, copies, snapshots, incoming files and hints"),
     FILL_INTERSECTS_QUORUMS(
-            "storage", "A range is filled from all replicas, or from complete ones that intersect every quorum"),
+            "storage",
+            "A range is filled from complete replicas that intersect every quorum, or by a forced repair with all replicas"),
     SALVAGE_ACCOUNTS_FOR_PARTITIONS("storage", "A salvage that drops a partition records a lost range"),
     PURGE_AWAITS_GC_GRACE("storage", "A tombstone is purged only after gc_grace_seconds"),
     RECORDED_REPAIR_HAD_ALL_REPLICAS("storage", "Only a repair with all replicas of a range is recorded"),

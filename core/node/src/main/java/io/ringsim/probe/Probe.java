@@ -60,6 +60,7 @@ public enum Probe {
     UNFETCHED_RANGES_MARKED("a node learns that it has gained ranges of a removed node while it was down"),
     RANGES_FILLED("a repair has made incomplete ranges of a replica complete"),
     DAMAGED_COPIES_MERGED("a repair has merged the replicas of a range that too few of them hold completely"),
+    LOSS_ACCEPTED("a forced repair completes a range that too few replicas hold completely"),
     BARRIER_RESENT("a progress barrier asks a node again"),
     BARRIER_FAILED("a progress barrier fails, because a required node is down"),
     BARRIER_BLOCKED("a progress barrier fails, because the store of a node has failed"),

@@ -37,11 +37,12 @@ public sealed interface Recovery {
      * Admits validations and repair streams to incomplete ranges. A lost partition may have had a tombstone that the other
      * replicas have purged, so the store first sets aside the data that such a tombstone can have deleted.
      *
-     * @param supplied the parts of the ranges that another replica holds completely. The others keep all their data
+     * @param setAside the parts of the ranges whose old data is set aside. The others keep all their data, and get back
+     *     what an earlier attempt has set aside
      * @param repaired the repairs that any replica has recorded
      */
     record BeginFill(
-            TableId table, long lossId, List<TokenRange> ranges, List<TokenRange> supplied, List<Repaired> repaired)
+            TableId table, long lossId, List<TokenRange> ranges, List<TokenRange> setAside, List<Repaired> repaired)
             implements Recovery {}
 
     /**

@@ -101,7 +101,7 @@ class RequestFactoriesTest {
                 .withParallelism(Parallelism.SEQUENTIAL);
 
         assertThat(repair.options().isPreview()).isFalse();
-        assertThat(repair.withPreview().options())
+        assertThat(repair.withPreview().withForce().options())
                 .isEqualTo(new RepairOptions(
                         List.of("shop"),
                         List.of("dc1"),
@@ -111,7 +111,8 @@ class RequestFactoriesTest {
                         List.of(N1, N2),
                         List.of(START),
                         List.of(END),
-                        false));
+                        false,
+                        true));
     }
 
     @Test

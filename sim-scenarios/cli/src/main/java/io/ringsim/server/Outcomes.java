@@ -28,6 +28,10 @@ final class Outcomes {
         var again = ", and run the operation again";
         return failure.nodes().stream().findFirst().map(node -> switch (failure.cause()) {
             case CORRUPT_REPLICA -> "run ringsim admin repair --node " + node + " on its host" + again;
+            case NO_HEALTHY_REPLICA ->
+                "restore the files of " + failure.nodes()
+                        + ", or accept the loss with ringsim admin repair --force --node " + node
+                        + " on its host, once all replicas are up, replaced or removed";
             case MISSING_DATA -> "run ringsim admin repair --node " + node + " on its host";
             case DISK_FULL -> "free disk space on " + node + ", as with ringsim admin clear-snapshot" + again;
             case DISK_FAILED -> "check the disk of " + node + again;

@@ -7,6 +7,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.ringsim.host.HostedNode;
+import io.ringsim.host.Readiness;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Repair;
 import io.ringsim.process.AcknowledgedWrites;
 import io.ringsim.process.DrivenHosts;
 import io.ringsim.process.SimulatedHostsTest;
@@ -133,7 +136,7 @@ class DiskFailureReportingTest {
     }
 
     @Test
-    void anIncompleteTableIsReportedAndRepairedWithoutACommand() throws IOException {
+    void oneDamagedReplicaOfThreeIsReportedAndHealsWithoutACommandOrAFailedRequest() throws IOException {
         try (var hosts = three(23)) {
             var writes = new AcknowledgedWrites(hosts);
             writes.write(50, 1);
@@ -157,7 +160,7 @@ class DiskFailureReportingTest {
     }
 
     @Test
-    void replicasWhoseTableDirectoriesHaveVanishedNeverReportARowAsAbsent() throws IOException {
+    void replicasWhoseTableDirectoriesHaveVanishedWaitForAnOperatorWithoutLooping() throws IOException {
         try (var hosts = three(25)) {
             var writes = new AcknowledgedWrites(hosts);
             writes.write(50, 1);
@@ -172,10 +175,29 @@ class DiskFailureReportingTest {
             }
             List.of(1, 2).forEach(hosts::start);
 
-            assertThat(writes.missing(3)).isEmpty();
+            hosts.runFor(MINUTES);
+            int repairCount = reported("host1-1 needs an operator").size();
+            hosts.runFor(MINUTES);
+
             assertThat(reported("shop.orders has lost its manifest or its directory"))
                     .hasSize(2);
+            assertThat(reported("host1-1 needs an operator")).isNotEmpty().hasSize(repairCount);
+            assertThat(problem(hosts)).contains("lacks data", "repair --force --node host1-1");
+            assertThat(Readiness.notReadyReason(hosts.ring(1).orElseThrow())).isEmpty();
+
+            hosts.stop(3);
+            hosts.start(3); // perhaps with restored files
+            hosts.runFor(MINUTES);
+            assertThat(reported("host1-1 needs an operator")).hasSizeGreaterThan(repairCount);
+            assertThat(reported("writes may be lost")).isEmpty();
+
+            var force = Repair.of(NODE.value()).withForce();
+            hosts.node(1, NODE)
+                    .orElseThrow()
+                    .tell(new Node.Operate(force, hosts.system(1).ignoreRef()));
+            hosts.runFor(MINUTES);
             assertThat(reported("writes may be lost")).isNotEmpty();
+            assertThat(problem(hosts)).isEmpty();
         }
     }
 

@@ -486,6 +486,7 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (event instanceof Node.OperationProgressed progress
                 && progress.event() instanceof Operation.Ended ended) {
             joins.maybeReportFailedAddition(progress.node(), progress.request(), ended.outcome());
+            damageRepairs.onEnded(progress.request(), ended.outcome());
         } else if (event instanceof Node.Streamed streamed) {
             streams.onEvent(streamed.event());
         } else if (event instanceof Node.OperationProgressed progress) {
@@ -509,9 +510,10 @@ final class HostActor extends AbstractBehavior<Command> {
         if (nodes.recordStoreMetrics(metrics.stores())) {
             publishNodeChanges();
         }
-        repairSchedules.forEach(
-                (node, schedule) -> Optional.ofNullable(metrics.stores().get(node))
-                        .ifPresent(store -> damageRepairs.onSample(node, store, schedule)));
+        repairSchedules.forEach((node, schedule) -> Optional.ofNullable(
+                        metrics.stores().get(node))
+                .ifPresent(
+                        store -> nodes.state(node).ifPresent(state -> damageRepairs.onSample(state, store, schedule))));
         var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo()
                 .tell(new State(phase, hostedNodes, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));

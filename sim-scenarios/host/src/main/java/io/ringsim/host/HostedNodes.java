@@ -139,6 +139,11 @@ final class HostedNodes {
         }
     }
 
+    /** Returns the latest state of a node, or empty if the node is not running or has sent none yet. */
+    Optional<Node.State> state(NodeId node) {
+        return Optional.ofNullable(states.get(node));
+    }
+
     /** Records a sample of the stores, and returns whether it may have changed the {@link #view}. */
     boolean recordStoreMetrics(SortedMap<NodeId, HostMetrics.Store> stores) {
         boolean wasImpaired = !impairedStores.isEmpty();
@@ -147,8 +152,7 @@ final class HostedNodes {
         impairedStores
                 .values()
                 .removeIf(store -> !StoreProblems.rejectsWrites(store)
-                        && store.quarantined().isEmpty()
-                        && store.incomplete().isEmpty());
+                        && store.quarantined().isEmpty());
         return wasImpaired || !impairedStores.isEmpty();
     }
 

@@ -9,9 +9,7 @@ import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +34,8 @@ import org.apiguardian.api.API;
  * rolling update stops the next host, which may have a voter, as soon as this host is ready.
  *
  * <p>Members that have sent no state since the host started count as down. So does a node of this host while its disk
- * rejects writes. Each table and token is judged on its own: a node counts as down for a table that it has quarantined, and
- * for the tokens in which that table is incomplete.
+ * rejects writes. Each table is judged on its own: a node counts as down for a table that it has quarantined. Incomplete
+ * ranges do not count, because they may wait for an operator, and the host serves all other keys meanwhile.
  */
 @API(status = API.Status.INTERNAL)
 public final class Readiness {
@@ -148,19 +146,13 @@ public final class Readiness {
                 .filter(any -> !servesLocalQuorum());
     }
 
-    /** Returns whether a node serves a token of a table, or of the tables without damage if none is given. */
-    private boolean serves(NodeId node, Optional<TableId> table, Token token) {
+    /** Returns whether a node serves a table, or the tables without damage if none is given. */
+    private boolean serves(NodeId node, Optional<TableId> table) {
         var store = stores.get(node);
         boolean rejectsRequests = store != null
                 && (StoreProblems.rejectsWrites(store)
-                        || table.filter(damaged -> isUnreadable(store, damaged, token))
-                                .isPresent());
+                        || table.filter(store.quarantined()::containsKey).isPresent());
         return isUp.test(node) && !rejectsRequests;
-    }
-
-    private static boolean isUnreadable(HostMetrics.Store store, TableId table, Token token) {
-        return store.quarantined().containsKey(table)
-                || store.incomplete().getOrDefault(table, List.of()).stream().anyMatch(range -> range.contains(token));
     }
 
     /**
@@ -214,8 +206,8 @@ public final class Readiness {
         var members = state.ring();
         var down = new TreeSet<NodeId>();
         for (var table : tablesToJudge(keyspace)) {
-            for (var token : tokensToJudge(table)) {
-                Predicate<NodeId> serves = node -> serves(node, table, token);
+            Predicate<NodeId> serves = node -> serves(node, table);
+            for (var token : members.tokens()) {
                 var replicas = inDatacenter(datacenter, keyspace.replication().replicas(members, token), members);
                 var unavailable = replicas.stream().filter(serves.negate()).toList();
                 int up = replicas.size() - unavailable.size();
@@ -234,22 +226,11 @@ public final class Readiness {
     /** Returns the damaged tables of a keyspace, after an empty element that stands for all others. */
     private List<Optional<TableId>> tablesToJudge(Keyspace keyspace) {
         var damaged = stores.values().stream()
-                .flatMap(store ->
-                        Stream.concat(store.quarantined().keySet().stream(), store.incomplete().keySet().stream()))
+                .flatMap(store -> store.quarantined().keySet().stream())
                 .filter(table -> table.keyspace().equals(keyspace.name()))
                 .distinct();
         return Stream.concat(Stream.of(Optional.<TableId>empty()), damaged.map(Optional::of))
                 .toList();
-    }
-
-    /** Returns the last token of each range of the ring and of each incomplete range. Any overlap of ranges ends at one. */
-    private List<Token> tokensToJudge(Optional<TableId> table) {
-        var tokens = new ArrayList<>(state.ring().tokens());
-        for (var store : stores.values()) {
-            table.map(damaged -> store.incomplete().getOrDefault(damaged, List.of()))
-                    .ifPresent(ranges -> ranges.forEach(range -> tokens.add(range.right())));
-        }
-        return tokens;
     }
 
     private static int quorum(Keyspace keyspace, TokenRing members, Optional<String> datacenter) {

@@ -35,7 +35,7 @@ final class RepairScheduler {
     private final RepairSchedule schedule;
     private final NodeId node;
 
-    /** Whether the actor repairs all ranges of the node, and stops once it has succeeded. */
+    /** Whether the actor repairs all ranges of the node, and stops at a {@linkplain RepairSchedule#isFinal final} outcome. */
     private final boolean isOnce;
 
     /** The part of the delay that remains when the timer fires. */
@@ -65,7 +65,7 @@ final class RepairScheduler {
                 new RepairScheduler(context, timers, schedule, node, /* isOnce= */ false).start(firstDelay, host)));
     }
 
-    /** Returns an actor that repairs all ranges of the node now, until it has succeeded. It also serves a {@link ClusterFollower}'s node. */
+    /** Returns an actor that repairs all ranges of the node now, until the outcome is final. It also serves a {@link ClusterFollower}'s node. */
     static Behavior<?> once(RepairSchedule schedule, ActorRef<RingHost.Command> host, NodeId node) {
         return Behaviors.<Event>setup(context -> Behaviors.withTimers(timers ->
                 new RepairScheduler(context, timers, schedule, node, /* isOnce= */ true).start(Duration.ZERO, host)));
@@ -99,18 +99,21 @@ final class RepairScheduler {
     private Behavior<Event> onEnded(Operation.Outcome outcome) {
         var delay = schedule.delayAfter(outcome);
         var log = context.getLog();
-        boolean isCompleted = outcome instanceof Operation.Completed;
-        if (isCompleted) {
+        boolean isFinal = RepairSchedule.isFinal(outcome);
+        if (outcome instanceof Operation.Completed) {
             lastReason = "";
             log.info("the scheduled repair of {} has completed", node);
+        } else if (isFinal) {
+            lastReason = "";
+            log.warn("the scheduled repair of {} needs an operator: {}", node, outcome.reason());
         } else if (!hasFailed) {
             log.info(REPEATED, node, Amounts.duration(delay), outcome.reason());
         } else if (!outcome.reason().equals(lastReason)) {
             lastReason = outcome.reason();
             log.warn(REPEATED, node, Amounts.duration(delay), lastReason);
         }
-        hasFailed = !isCompleted;
+        hasFailed = !isFinal;
         awaitNextRepair(delay);
-        return isOnce && isCompleted ? Behaviors.stopped() : Behaviors.same();
+        return isOnce && isFinal ? Behaviors.stopped() : Behaviors.same();
     }
 }

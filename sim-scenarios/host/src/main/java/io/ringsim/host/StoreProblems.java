@@ -93,7 +93,9 @@ record StoreProblems(SortedMap<Problem, String> descriptions, SortedMap<NodeId, 
                         node,
                         "table " + table + " incomplete",
                         "table " + table + " lacks data in " + Amounts.count(ranges.size(), "token range")
-                                + ", and rejects their reads until a repair of this node"));
+                                + ", and rejects their reads until a repair of this node with all replicas up. If that finds"
+                                + " too few complete replicas, restore the files, or accept the loss with ringsim admin"
+                                + " repair --force --node " + node));
     }
 
     /** Returns whether a node rejects writes because its disk is full or failing. */

@@ -27,8 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
     private static final List<Keyspace> SHOP = List.of(new Keyspace(
@@ -67,14 +65,13 @@ class ReadinessTest {
         assertThat(Readiness.notReadyReason(ring(3, 3, shop, List.of("n4")))).isPresent();
     }
 
-    @ParameterizedTest
-    @CsvSource({"orders, 15, false", "orders, 20, true", "items, 15, true"})
-    void onlyReplicasThatAreIncompleteInTheSameTableAndTokenCostAQuorum(String table, int left, boolean isReady) {
-        var stores = Map.of(new NodeId("n1"), incomplete("orders", 10), new NodeId("n2"), incomplete(table, left));
+    @Test
+    void keysThatAreIncompleteOnMostReplicasLeaveTheHostReady() {
+        var stores = Map.of(new NodeId("n1"), incomplete("orders", 10), new NodeId("n2"), incomplete("orders", 15));
 
         var readiness = new Readiness(ring(3, List.of()).from().orElseThrow(), any -> true, stores);
 
-        assertThat(readiness.cutOffReason().isEmpty()).isEqualTo(isReady);
+        assertThat(readiness.cutOffReason()).isEmpty();
     }
 
     /** Returns a store in which a table lacks the ten tokens after {@code left}. */

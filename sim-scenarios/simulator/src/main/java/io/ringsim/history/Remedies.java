@@ -51,6 +51,10 @@ record Remedies(RunResult run, FailedOperation failed) {
         }
         return switch (failed.failure().cause()) {
             case MISSING_DATA -> Optional.of(repairsAndExpectation());
+            case NO_HEALTHY_REPLICA ->
+                Optional.of("to accept the loss, repair "
+                        + failed.failure().nodes().getFirst()
+                        + " with all replicas and force: true; if the failure is intended, add " + expectation());
             case CONCURRENT_CHANGE, RANGES_MOVING -> retry();
             case DISK_FULL ->
                 fault.isEmpty() ? Optional.of("use larger disks (model.disk.capacity)") : overcome(fault.get());
@@ -69,9 +73,7 @@ record Remedies(RunResult run, FailedOperation failed) {
             return Optional.of("its sources are lost too; add force: true to " + subject + ", and { operation: "
                     + subject + ", outcome: incomplete } and { documented_data_loss: true } to expect");
         }
-        boolean isRepairable = run.profile().equals(Optional.of(Profile.RINGSIM.toString()))
-                && failed.failure().cause() != Cause.NO_HEALTHY_REPLICA
-                && !failed.isRetried();
+        boolean isRepairable = run.profile().equals(Optional.of(Profile.RINGSIM.toString())) && !failed.isRetried();
         boolean isPermanent = fault.kind().equals(Crash.Kind.LOSE_DISK.word())
                 || (fault.kind().equals(BitRot.NAME) && !isRepairable);
         if (isPermanent) {

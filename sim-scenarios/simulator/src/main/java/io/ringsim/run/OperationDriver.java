@@ -372,25 +372,34 @@ final class OperationDriver implements RingObserver {
         latestAttempts.put(step, () -> now);
     }
 
-    /** Repairs the replicas that an attempt has found corrupt, if a repair can restore them in this profile. */
-    private void maybeRepairCorruptReplicas(TrackedOperation attempt, List<TrackedOperation> repairs) {
+    /**
+     * Repairs the replicas that an attempt has found corrupt, if a repair can restore them in this profile. Uses force
+     * only after a repair has found too few complete replicas, and only if the scenario accepts documented losses.
+     */
+    private void maybeRepairCorruptReplicas(TrackedOperation attempt, FailedAttempts attempts) {
         var failure = attempt.outcome().flatMap(Outcome::failure).orElse(null);
-        boolean canRepair = ring.settings().operations().rules().has(Improvement.SALVAGES_CORRUPT_TABLES);
-        if (failure == null || failure.cause() != Operation.Cause.CORRUPT_REPLICA || !canRepair) {
+        if (failure == null || !ring.settings().operations().rules().has(Improvement.SALVAGES_CORRUPT_TABLES)) {
             return;
         }
+        var lastFailure = attempts.lastOutcome().cause();
+        boolean acceptsLoss = lastFailure == Operation.Cause.NO_HEALTHY_REPLICA && checker.expectsDocumentedLoss();
+        if (failure.cause() != Operation.Cause.CORRUPT_REPLICA && !acceptsLoss) {
+            return;
+        }
+        boolean isRepair = attempt.request(Repair.class)
+                .filter(repair -> !repair.options().isPreview())
+                .isPresent();
         for (var node : failure.nodes()) {
-            boolean isRepair = attempt.request(Repair.class)
-                    .filter(repair -> !repair.options().isPreview())
-                    .isPresent();
-            if (isRepair && attempt.node().equals(node)) {
+            if (isRepair && attempt.node().equals(node) && !acceptsLoss) {
                 continue; // the next attempt is that repair
             }
-            var action = new OperatorAction.Requested(repairOf(node));
-            log.logAddedStep(action.name(), node, "the retried " + attempt + " found a corrupt SSTable");
+            var repair = acceptsLoss ? repairOf(node).withForce() : repairOf(node);
+            var action = new OperatorAction.Requested(repair);
+            var force = acceptsLoss ? " that only force repairs, and the scenario accepts documented losses" : "";
+            log.logAddedStep(action.name(), node, "the retried " + attempt + " found a corrupt SSTable" + force);
             var added = begin(action);
             addedRepairs.add(added);
-            repairs.add(added);
+            attempts.repairs.add(added);
         }
     }
 
@@ -518,7 +527,7 @@ final class OperationDriver implements RingObserver {
         }
         settling.addPendingRetry(step, requested.name() + " " + operation.node() + ": " + outcome.reason());
         preparer.maybeAbortAttempt(action);
-        maybeRepairCorruptReplicas(operation, attempts.repairs);
+        maybeRepairCorruptReplicas(operation, attempts);
         retryLater(step, action);
     }
 

@@ -91,11 +91,23 @@ public final class AcknowledgedWrites {
         return missing;
     }
 
-    private boolean isThere(Key key, int host) {
+    /** Reads every acknowledged row once at QUORUM, and returns the rows that are missing or whose read has failed. */
+    public List<Key> unreadAtFirstAttempt(int host) {
+        return acknowledged.stream()
+                .filter(key -> !(read(key, host).orElse(null) instanceof ReadOutcome.Found found
+                        && found.partition().rowCount() > 0))
+                .toList();
+    }
+
+    private Optional<ReadOutcome> read(Key key, int host) {
         var query = PartitionQuery.all(ORDERS, key);
+        return ask(host, replyTo -> new ClientCommand.Read(query, ConsistencyLevel.QUORUM, replyTo));
+    }
+
+    private boolean isThere(Key key, int host) {
         Optional<ReadOutcome> last = Optional.empty();
         for (int attempt = 0; attempt < TRIES; attempt++) {
-            last = ask(host, replyTo -> new ClientCommand.Read(query, ConsistencyLevel.QUORUM, replyTo));
+            last = read(key, host);
             if (last.isPresent() && last.get() instanceof ReadOutcome.Found found) {
                 return found.partition().rowCount() > 0;
             }

@@ -76,7 +76,11 @@ class DamagedReplicasTest {
     }
 
     private Operation.Completed repair(String node) {
-        var outcome = cql.operate(node, Repair.of(node));
+        return complete(Repair.of(node));
+    }
+
+    private Operation.Completed complete(Repair repair) {
+        var outcome = cql.operate(repair.node().value(), repair);
         assertThat(outcome).as(outcome.reason()).isInstanceOf(Operation.Completed.class);
         return (Operation.Completed) outcome;
     }
@@ -172,7 +176,8 @@ class DamagedReplicasTest {
         var partial = cql.operate("n1", Repair.of("n1").withHosts("n1", "n2"));
         assertThat(partial.cause()).isEqualTo(Operation.Cause.NO_HEALTHY_REPLICA);
         assertThat(partial.reason()).contains("Repair with [n3] too");
-        assertThat(repair("n1").missing())
+        assertThat(cql.operate("n1", Repair.of("n1")).cause()).isEqualTo(Operation.Cause.NO_HEALTHY_REPLICA);
+        assertThat(complete(Repair.of("n1").withForce()).missing())
                 .hasSize(3)
                 .allMatch(data -> data.reason().contains("writes may be lost"));
 

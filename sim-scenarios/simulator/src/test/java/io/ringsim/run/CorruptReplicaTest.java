@@ -95,13 +95,29 @@ class CorruptReplicaTest {
     }
 
     @Test
-    void aRepairWithAllReplicasReportsWhatTwoOfThemHaveLost() {
-        run("""
+    void onlyAForcedRepairCompletesWhatTwoReplicasHaveLost() {
+        var result = run("""
               - { at: 5s, fault: bit-rot, node: n2, files: 100 }
               - { at: 10s, do: repair, node: n1 }
-              - { after: previous, do: repair, node: n2 }
-            expect: [ { operation: repair n1, outcome: incomplete }, { replicas_agree: true } ]
+              - { after: previous, do: repair, node: n2, force: true }
+              - { after: previous, do: repair, node: n3 }
+              - { after: previous, do: repair, node: n4 }
+            expect:
+              - { operation: repair n1, outcome: failed }
+              - { operation: repair n2, outcome: incomplete }
+              - { replicas_agree: true }
             """);
+
+        assertFailure(result.operations().get(0), Cause.NO_HEALTHY_REPLICA, "n2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ringsim, true", "5.0, false"})
+    void forceIsRefusedWhereItCouldCompleteNothing(String profile, boolean isPreview) {
+        run("""
+              - { at: 10s, do: repair, node: n1, force: true, preview: %s }
+            expect: [ { operation: repair n1, outcome: refused } ]
+            """.formatted(isPreview), "profile='" + profile + "'");
     }
 
     @ParameterizedTest

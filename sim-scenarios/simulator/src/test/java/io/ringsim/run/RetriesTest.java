@@ -98,14 +98,33 @@ class RetriesTest {
 
     @Tag("full")
     @Test
-    void theRowsThatALoneReplicaHasLostFailTheRun() {
-        var result = run("""
+    void theOperatorForcesARepairOnlyIfTheScenarioAcceptsLosses() {
+        var steps = """
               - { at: 5s, fault: bit-rot, node: n1, files: 100 }
               - { at: 10s, do: decommission, node: n1, retry: 1m }
+            """;
+        var oneReplica = "keyspaces.shop.replication.replication_factor=1";
+
+        var refused = run(steps, oneReplica);
+        var accepted = run(steps + "expect: [ { documented_data_loss: true } ]", oneReplica);
+
+        var failure = refused.failedOperation().orElseThrow().failure();
+        assertThat(failure.cause()).isEqualTo(Cause.NO_HEALTHY_REPLICA);
+        assertThat(refused.warnings()).noneMatch(warning -> warning.toString().contains("writes may be lost"));
+        assertPasses(accepted);
+        assertThat(accepted.warnings()).anyMatch(warning -> warning.toString().contains("writes may be lost"));
+    }
+
+    @Tag("full")
+    @Test
+    void theRowsThatAForcedRepairHasGivenUpFailARunThatAcceptsNoLoss() {
+        var result = run("""
+              - { at: 5s, fault: bit-rot, node: n1, files: 100 }
+              - { at: 10s, do: repair, node: n1, force: true }
+            expect: [ { operation: repair n1, outcome: incomplete } ]
             """, "keyspaces.shop.replication.replication_factor=1");
 
-        assertThat(result.reason()).contains("every replica holds its ranges: n2 lacks");
-        assertThat(result.warnings()).anyMatch(warning -> warning.toString().contains("writes may be lost"));
+        assertThat(result.reason()).contains("every replica holds its ranges: n1 lacks");
     }
 
     @Test

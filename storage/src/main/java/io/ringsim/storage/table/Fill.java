@@ -56,15 +56,15 @@ public final class Fill {
         store.availability().check();
         var incomplete = requireSameLoss(store.incomplete(), step.lossId());
         var ranges = incomplete.within(step.ranges());
-        var supplied = intersection(ranges, step.supplied());
-        // The complete replica for which an earlier attempt has set data aside is no longer complete.
-        var lastCopy = intersection(TokenRange.difference(ranges, supplied), incomplete.setAside());
+        var setAside = intersection(ranges, step.setAside());
+        // The repair is forced, and no complete replica has the data that an earlier attempt has set aside.
+        var lastCopy = intersection(TokenRange.difference(ranges, setAside), incomplete.setAside());
         if (!lastCopy.isEmpty()) {
             store.tracker().restore(lastCopy);
         }
         var repaired = step.repaired().stream().map(Recovery.Repaired::range).toList();
         var outdated = TokenRange.difference(
-                intersection(supplied, repaired), store.availability().admitted(incomplete));
+                intersection(setAside, repaired), store.availability().admitted(incomplete));
         if (!outdated.isEmpty()) {
             store.availability().runGuarded(() -> setAsideOldData(outdated, step.repaired()));
         }

@@ -102,7 +102,9 @@ public final class TableAvailability {
                 mark.directory(),
                 "table " + table + " lacks data in " + Amounts.count(ranges.size(), "token range")
                         + ", because of a corrupt or missing file, or a removal while the node was down",
-                "run ringsim admin repair, or a cleanup for ranges that the node no longer owns");
+                "run ringsim admin repair once all replicas are up, replaced or removed, or a cleanup for ranges that the"
+                        + " node no longer owns. If too few replicas are complete, restore the files, or accept the loss"
+                        + " by a repair with force");
     }
 
     List<TokenRange> admitted(IncompleteRanges incomplete) {

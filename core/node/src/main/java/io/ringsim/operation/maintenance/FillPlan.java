@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param ranges the incomplete ranges that the replica owns
  * @param supplied the ranges that another participant holds completely
- * @param atRisk the ranges whose complete participants do not intersect every quorum, so that writes may be lost
+ * @param atRisk the ranges whose complete participants do not intersect every quorum, so that writes may be lost. Only
+ *     a forced repair completes them
  * @param absent the replicas of the ranges at risk that take no part. They may have those writes, so they prevent the fill
  */
 record FillPlan(

@@ -44,6 +44,7 @@ import java.util.TreeMap;
  *       that the replica had acknowledged have reached their other replicas, or have timed out.
  *   <li>After the sync, the other participants stream their Paxos state of the ranges to it.
  *   <li>If no participant has lost data meanwhile, and the ring still gives the same plan, the ranges become complete.
+ *       Those that too few replicas hold completely are only merged, unless the repair is forced.
  * </ol>
  *
  * <p>After a failure or a crash, the ranges stay incomplete, and the next repair repeats the steps.
@@ -54,6 +55,7 @@ final class FillSteps {
     private final RepairRequests requests;
     private final RepairSession session;
     private final Participants replicas;
+    private final boolean isForced;
 
     /** The state of each participant before the validation, for the tables that some participant must fill. */
     private final SortedMap<TableId, SortedMap<NodeId, TableState>> statesByTable = new TreeMap<>();
@@ -65,7 +67,9 @@ final class FillSteps {
             Steps steps,
             RepairRequests requests,
             RepairSession session,
-            Participants replicas) {
+            Participants replicas,
+            boolean isForced) {
+        this.isForced = isForced;
         this.operation = operation;
         this.steps = steps;
         this.requests = requests;
@@ -96,7 +100,7 @@ final class FillSteps {
             if (!plan.absent().isEmpty()) {
                 var reason = plan.replica() + " has lost data of " + plan.table() + ", and too few of the participants "
                         + session.replicas() + " hold it completely. Repair with " + plan.absent()
-                        + " too, or remove a node that will not return with force";
+                        + " too, or first replace or remove a node that will not return";
                 return replicas.onFailure()
                         .apply(knowledge, Failure.of(Cause.NO_HEALTHY_REPLICA, reason, plan.replica()));
             }
@@ -143,7 +147,21 @@ final class FillSteps {
                 .flatMap(state -> state.repaired().stream())
                 .distinct()
                 .toList();
-        return new Recovery.BeginFill(plan.table(), plan.state().lossId(), plan.ranges(), plan.supplied(), repaired);
+        // Old data may be deleted rows, so it leaves a replica without a complete source only if a person accepts that.
+        var setAside = isForced ? plan.supplied() : plan.ranges();
+        return new Recovery.BeginFill(plan.table(), plan.state().lossId(), plan.ranges(), setAside, repaired);
+    }
+
+    /** Returns the ranges of a plan that this repair makes complete. */
+    private List<TokenRange> rangesToComplete(FillPlan plan) {
+        return isForced ? plan.ranges() : TokenRange.difference(plan.ranges(), plan.atRisk());
+    }
+
+    /** Returns the plans with ranges that this repair only merges, and that stay incomplete. */
+    List<FillPlan> unfilled() {
+        return plans.stream()
+                .filter(plan -> !isForced && !plan.atRisk().isEmpty())
+                .toList();
     }
 
     private SortedMap<NodeId, TableState> statesOf(FillPlan plan) {
@@ -173,7 +191,7 @@ final class FillSteps {
         for (var receiver : session.replicas()) {
             var ranges = TokenRange.normalise(plans.stream()
                     .filter(plan -> plan.replica().equals(receiver))
-                    .flatMap(plan -> plan.ranges().stream())
+                    .flatMap(plan -> rangesToComplete(plan).stream())
                     .toList());
             for (var source : session.replicas()) {
                 var transfers = ranges.stream()
@@ -205,16 +223,21 @@ final class FillSteps {
         for (var plan : plans) {
             var strategy = findKeyspace(knowledge).orElseThrow().replication();
             var ring = knowledge.view().ring();
-            for (var range : plan.ranges()) {
+            var ranges = rangesToComplete(plan);
+            for (var range : ranges) {
                 Assertion.FILL_INTERSECTS_QUORUMS.require(
                         intersectsQuorums(plan, range.right(), strategy.replicas(ring, range.right())),
                         "%s of %s",
                         range,
                         plan.replica());
             }
-            reportRisks(plan, missing);
-            var owned = strategy.rangesOf(ring, plan.replica());
-            calls.add(call(plan, new Recovery.EndFill(plan.table(), plan.state().lossId(), plan.ranges(), owned)));
+            Probe.DAMAGED_COPIES_MERGED.reachIf(!plan.atRisk().isEmpty());
+            if (!ranges.isEmpty()) {
+                reportRisks(plan, missing);
+                var owned = strategy.rangesOf(ring, plan.replica());
+                calls.add(call(
+                        plan, new Recovery.EndFill(plan.table(), plan.state().lossId(), ranges, owned)));
+            }
         }
         return requests.send(knowledge, replicas, calls, next);
     }
@@ -236,7 +259,7 @@ final class FillSteps {
         return Optional.empty();
     }
 
-    /** Returns whether all replicas of a token take part, or no quorum consists of replicas that were not complete. */
+    /** Returns whether a forced repair has all replicas of a token, or no quorum consists of replicas that were not complete. */
     private boolean intersectsQuorums(FillPlan plan, Token token, List<NodeId> all) {
         var others = new ArrayList<>(all);
         statesOf(plan).forEach((node, state) -> {
@@ -244,12 +267,12 @@ final class FillSteps {
                 others.remove(node);
             }
         });
-        return session.replicas().containsAll(all) || others.size() <= all.size() / 2;
+        return (isForced && session.replicas().containsAll(all)) || others.size() <= all.size() / 2;
     }
 
     private void reportRisks(FillPlan plan, List<MissingData> missing) {
-        if (!plan.atRisk().isEmpty()) {
-            Probe.DAMAGED_COPIES_MERGED.reach();
+        if (isForced && !plan.atRisk().isEmpty()) {
+            Probe.LOSS_ACCEPTED.reach();
             var reason = "too few replicas held " + plan.table()
                     + " completely there, so writes may be lost, and deleted rows may have returned";
             var data = new MissingData(plan.replica(), session.keyspace(), plan.atRisk(), reason);

@@ -20,9 +20,11 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The steps around one repair session that release its tombstones: see {@link Improvement#PURGES_AFTER_REPAIR}.
@@ -31,7 +33,8 @@ import java.util.TreeMap;
  *   <li>Before the validation, the replicas report their clocks and purge bounds. The earliest of each applies to all.
  *   <li>After the sync, they report their topology. If none knows of a change, no new replica can have streamed from a
  *       replica that was not repaired yet. The voters then confirm that topology.
- *   <li>Each replica then records the start of the session.
+ *   <li>Each replica then records the start of the session, except where a replica is still incomplete. That replica's
+ *       files may return with tombstones that the others have never had.
  * </ol>
  */
 final class RepairRecorder {
@@ -146,11 +149,27 @@ final class RepairRecorder {
             Assertion.RECORDED_REPAIR_HAD_ALL_REPLICAS.require(
                     replicas.responses().keySet().containsAll(targets), "%s has the replicas %s", range, targets);
         }
-        var repaired = new KeyspaceRanges(session.keyspace(), ranges);
-        var calls = session.replicas().stream()
-                .map(replica ->
-                        new Call(replica, id -> new RepairMessage.RecordRepair(id, repaired, tables(), startSeconds)))
-                .toList();
+        var calls = new ArrayList<Call>();
+        tables.stream()
+                .collect(Collectors.groupingBy(
+                        table -> completeParts(table, ranges), LinkedHashMap::new, Collectors.toList()))
+                .forEach((complete, names) -> {
+                    var repaired = new KeyspaceRanges(session.keyspace(), complete);
+                    for (var replica : session.replicas()) {
+                        calls.add(new Call(
+                                replica, id -> new RepairMessage.RecordRepair(id, repaired, names, startSeconds)));
+                    }
+                });
         return requests.send(knowledge, replicas, calls, next);
+    }
+
+    /** Returns the parts of the ranges in which all replicas have just reported a table as complete. */
+    private List<TokenRange> completeParts(String table, List<TokenRange> ranges) {
+        var incomplete = replicas.states().values().stream()
+                .flatMap(state -> state.tables().stream())
+                .filter(state -> state.table().uniqueName().equals(table))
+                .flatMap(state -> state.incomplete().stream())
+                .toList();
+        return incomplete.isEmpty() ? ranges : TokenRange.difference(ranges, incomplete);
     }
 }

@@ -69,6 +69,9 @@ public final class RepairSteps {
 
     private final List<MissingData> missing = new ArrayList<>();
 
+    /** The plans whose ranges at risk have stayed incomplete. */
+    private final List<FillPlan> unfilled = new ArrayList<>();
+
     /** The replicas that each session has scrubbed. A scrub finds all corrupt files, so one is enough. */
     private final Set<Map.Entry<RepairSession, NodeId>> scrubs = new HashSet<>();
 
@@ -98,6 +101,11 @@ public final class RepairSteps {
         var sources = steps.anyLiveSource(knowledge.alive(operation.node()));
         if (request.movement(knowledge.view(), knowledge.keyspaces(), sources) instanceof Refusal refusal) {
             return steps.refuse(refusal);
+        }
+        if (request.options().isForced() && !fillsRanges()) {
+            return steps.refuse(
+                    Refusal.invalid(
+                            "force completes incomplete ranges, which neither a preview nor a Cassandra profile does; omit force"));
         }
         // Cassandra skips the ranges of a single replica, and so would complete although their only copy is corrupt.
         var sessions = RepairSession.of(request, knowledge.view().ring(), knowledge.keyspaces()).stream()
@@ -164,8 +172,17 @@ public final class RepairSteps {
                 request.options().parallelism(), knowledge.view().ring());
         var replicas = Participants.of(session.replicas(), knowledge, onFailure);
         var recorder = new RepairRecorder(steps, requests, session, only, replicas);
-        var fill = new FillSteps(operation, steps, requests, session, replicas);
-        Steps.Next afterSync = synced -> fill.end(synced, missing, filled -> recorder.end(filled, planned, next));
+        var fill = new FillSteps(
+                operation, steps, requests, session, replicas, request.options().isForced());
+        Steps.Next afterSync = synced -> {
+            if (only.isEmpty()) {
+                reportFilled(session, fill.unfilled());
+            }
+            return fill.end(synced, missing, filled -> {
+                unfilled.addAll(fill.unfilled());
+                return recorder.end(filled, planned, next);
+            });
+        };
         Steps.Next afterValidation = later -> {
             var exchanges = compareTrees(session, replicas);
             return request.options().isPreview()
@@ -215,6 +232,9 @@ public final class RepairSteps {
 
     /** Ends the repair. The first failure decides the cause, because the later ones often follow from it. */
     private Behavior<Command> finish() {
+        if (!unfilled.isEmpty()) {
+            failures.add(unfilledFailure()); // last, because it is the only failure that a repetition cannot end
+        }
         if (!failures.isEmpty()) {
             var reasons = failures.stream().map(Failure::reason).distinct().toList();
             return steps.fail(failures.get(0).withReason("Some repair failed: " + String.join("; ", reasons)));
@@ -223,6 +243,17 @@ public final class RepairSteps {
                 ? "Repair preview completed: " + mismatchedRangeCount + " ranges differ"
                 : "Repair command finished: " + mismatchedRangeCount + " ranges differed";
         return steps.complete(new Completed(List.of(), missing), message);
+    }
+
+    private Failure unfilledFailure() {
+        var tables = unfilled.stream().map(FillPlan::table).distinct().sorted().toList();
+        var nodes = unfilled.stream().map(FillPlan::replica).distinct().sorted().toList();
+        return new Failure(
+                Cause.NO_HEALTHY_REPLICA,
+                nodes,
+                "too few replicas hold some keys of " + tables + " completely, so " + nodes
+                        + " still reject their reads. Restore the damaged or missing files, or repair with force,"
+                        + " which may lose writes and bring deleted rows back");
     }
 
     /** Requests Merkle trees from one group of replicas after another. */
@@ -287,13 +318,17 @@ public final class RepairSteps {
                 .flatMap(pair -> only.isEmpty() ? Stream.of(pair) : bySender(pair))
                 .map(plan -> new Call(plan.get(0).from(), id -> new Sync(id, request.options(), plan, names)))
                 .toList();
-        return requests.send(knowledge, replicas, calls, later -> {
-            if (only.isEmpty()) {
-                var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-                operation.owner().tell(new Operation.Filled(ranges, session.replicas(), session.replicas()));
-            }
-            return next.apply(later);
-        });
+        return requests.send(knowledge, replicas, calls, next);
+    }
+
+    /** Reports the ranges in which the replicas now have all of each other's data. */
+    private void reportFilled(RepairSession session, List<FillPlan> merged) {
+        var ranges = session.ranges();
+        for (var plan : merged) {
+            ranges = TokenRange.difference(ranges, plan.atRisk());
+        }
+        var filled = new KeyspaceRanges(session.keyspace(), ranges);
+        operation.owner().tell(new Operation.Filled(filled, session.replicas(), session.replicas()));
     }
 
     private static Stream<List<Transfer>> bySender(List<Transfer> transfers) {

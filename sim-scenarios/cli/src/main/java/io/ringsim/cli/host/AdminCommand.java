@@ -144,6 +144,7 @@ public final class AdminCommand implements Callable<Integer> {
             names = "--force",
             description = "With decommission or leave: proceeds even if fewer nodes remain than the replication factor."
                     + " With remove: does not wait for other nodes that are down; without NODE, forces the removal in progress."
+                    + " With repair: accepts the loss of keys that too few replicas hold completely."
                     + " With unsafe-recover: confirms that the missing voters will never return.")
     private boolean force;
 

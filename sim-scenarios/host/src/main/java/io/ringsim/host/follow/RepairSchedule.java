@@ -59,8 +59,13 @@ public record RepairSchedule(Duration interval) {
         return Duration.ofMillis(isOverdue ? Math.min(delay, RETRY_DELAY.toMillis()) : delay);
     }
 
+    /** Returns whether a repair has done all that a repetition could, without a change of the ring or an operator. */
+    public static boolean isFinal(Operation.Outcome outcome) {
+        return outcome instanceof Operation.Completed || outcome.cause() == Operation.Cause.NO_HEALTHY_REPLICA;
+    }
+
     public Duration delayAfter(Operation.Outcome outcome) {
-        boolean isDone = outcome instanceof Operation.Completed || outcome.equals(Node.CancelRepair.OUTCOME);
+        boolean isDone = isFinal(outcome) || outcome.equals(Node.CancelRepair.OUTCOME);
         return isDone ? interval : Collections.min(List.of(interval, RETRY_DELAY));
     }
 }
