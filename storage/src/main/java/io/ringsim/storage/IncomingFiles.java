@@ -5,6 +5,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.engine.StorageEngine;
@@ -279,14 +280,21 @@ final class IncomingFiles implements Closeable {
     /**
      * Adds all sealed SSTables of a stream to their table atomically, and returns their number. If the table is obsolete,
      * returns 0 and leaves the SSTables for {@link #abort} to delete.
+     *
+     * @param incomplete the ranges in which the sender lacks data
      */
-    int commit(ReceiveId id) throws IOException {
-        return runOrSkipIfObsolete(id, () -> ingest(id), /* fallback= */ 0);
+    int commit(ReceiveId id, List<TokenRange> incomplete) throws IOException {
+        return runOrSkipIfObsolete(id, () -> ingest(id, incomplete), /* fallback= */ 0);
     }
 
-    private int ingest(ReceiveId id) throws IOException {
+    private int ingest(ReceiveId id, List<TokenRange> incomplete) throws IOException {
         maybeCreatePaxosTable(id);
         var table = findAvailableTable(id);
+        if (!incomplete.isEmpty()) {
+            // This comes first, because the files may have rows whose tombstones the sender has lost.
+            table.fill().markIncomplete(incomplete);
+            Probe.INCOMPLETE_RANGES_RECEIVED.reach();
+        }
         List<SSTableReader> received;
         synchronized (this) {
             checkOpen(id);

@@ -1,5 +1,6 @@
 package io.ringsim.storage;
 
+import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.AssertionFailedException;
 import io.ringsim.ring.KeyspaceRanges;
@@ -17,11 +18,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Serves one {@link StreamStore.Select} from the live tables: flushes them, and opens the requested parts of their SSTables. */
-record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
+/**
+ * Serves one {@link StreamStore.Select} from the live tables: flushes them, and opens the requested parts of their SSTables.
+ *
+ * @param incomplete the {@linkplain StreamStore.Selected#incomplete incomplete ranges}, once the files are open
+ */
+record LiveSelection(
+        StreamStore.Select select, StorageEngine engine, Io io, SortedMap<TableId, List<TokenRange>> incomplete) {
     private record TableRanges(TableStore table, List<TokenRange> ranges) {}
+
+    LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
+        this(select, engine, io, new TreeMap<>());
+    }
 
     /**
      * Flushes the requested keyspaces, then flushes the Paxos state if it is streamed, and then opens the files.
@@ -55,6 +68,7 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
         var requests = requestedTables();
         var files = new ArrayList<OutgoingFiles.Outgoing>();
         var openParts = new ArrayList<Selection.Part>();
+        requests.forEach(this::addIncomplete); // a repair may fill the ranges after their files are selected
         try {
             for (var request : requests) {
                 var table = request.table();
@@ -69,6 +83,7 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
                     files.add(table.availability().runGuarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
                 }
             }
+            requests.forEach(this::addIncomplete); // a salvage may have ended meanwhile
             return files;
         } catch (IOException | AssertionFailedException failure) {
             openParts.forEach(part -> part.sstable().release());
@@ -78,10 +93,28 @@ record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io) {
 
     private List<Selection.Part> selectParts(TableRanges request) throws IOException {
         var table = request.table();
-        return (select.repairPeer().isPresent()
-                        ? table.selectForRepair(request.ranges())
-                        : table.select(request.ranges()))
+        if (select.repairPeer().isPresent()) {
+            return table.selectForRepair(request.ranges()).parts();
+        }
+        return (mayBeIncomplete(table) ? table.selectReadable(request.ranges()) : table.select(request.ranges()))
                 .parts();
+    }
+
+    /** The Paxos state is incomplete only until its salvage has passed the loss on to the other tables. */
+    private boolean mayBeIncomplete(TableStore table) {
+        return select.repairPeer().isEmpty()
+                && !LocalStore.isSystemTable(table.table().id());
+    }
+
+    private void addIncomplete(TableRanges request) {
+        var ranges = request.table().availability().incompleteIn(request.ranges());
+        if (!ranges.isEmpty() && mayBeIncomplete(request.table())) {
+            incomplete.merge(
+                    request.table().table().id(),
+                    ranges,
+                    (earlier, later) -> TokenRange.normalise(
+                            Stream.concat(earlier.stream(), later.stream()).toList()));
+        }
     }
 
     /** Returns the tables to stream, each with its ranges. */

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.TableId;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
@@ -127,16 +128,20 @@ final class StoreMaintenanceHandlers {
     }
 
     private Behavior<LocalStore.Command> onMarkIncomplete(Maintenance.MarkIncomplete command) {
+        markIncomplete(command.ranges(), completing(command));
+        return Behaviors.same();
+    }
+
+    private void markIncomplete(List<KeyspaceRanges> missing, Io.Outcome<Long> reply) {
         Io.Task<Long> mark = () -> {
-            for (var ranges : command.ranges()) {
+            for (var ranges : missing) {
                 for (var table : engine.tables().inKeyspace(ranges.keyspace())) {
                     table.fill().markIncomplete(ranges.ranges());
                 }
             }
             return 0L;
         };
-        io.run(Io.TaskQueue.FLUSH, mark, completing(command));
-        return Behaviors.same();
+        io.run(Io.TaskQueue.FLUSH, mark, reply);
     }
 
     /** Passes an outcome to {@link SuspendedRanges}, which has suspended the command's ranges, and sends the reply. */
@@ -215,12 +220,13 @@ final class StoreMaintenanceHandlers {
 
     private Behavior<LocalStore.Command> onRecover(Maintenance.Recover recover) {
         var reply = replyingWithResult(recover.replyTo());
-        if (recover.step() instanceof Recovery.BeginFill begin) {
-            runFillStep(begin.table(), table -> () -> table.fill().begin(begin), reply);
-        } else if (recover.step() instanceof Recovery.EndFill end) {
-            runFillStep(end.table(), table -> () -> table.fill().end(end), reply);
-        } else {
-            engine.tables().scrub(((Recovery.Scrub) recover.step()).keyspace(), reply);
+        switch (recover.step()) {
+            case Recovery.BeginFill begin ->
+                runFillStep(begin.table(), table -> () -> table.fill().begin(begin), reply);
+            case Recovery.EndFill end ->
+                runFillStep(end.table(), table -> () -> table.fill().end(end), reply);
+            case Recovery.MarkUnstreamed mark -> markIncomplete(mark.ranges(), reply);
+            case Recovery.Scrub scrub -> engine.tables().scrub(scrub.keyspace(), reply);
         }
         return Behaviors.same();
     }

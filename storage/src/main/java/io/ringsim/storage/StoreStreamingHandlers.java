@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,7 +40,10 @@ final class StoreStreamingHandlers implements Closeable {
     /** A command for a table that the sender has already created or truncated, and this node has not yet. */
     private record AwaitingSchema(StreamStore.Incoming command, int checkCount) implements LocalStore.Extension {}
 
-    private record SelectionReady(StreamStore.Select select, List<OutgoingFiles.Outgoing> files)
+    private record SelectionReady(
+            StreamStore.Select select,
+            List<OutgoingFiles.Outgoing> files,
+            SortedMap<TableId, List<TokenRange>> incomplete)
             implements LocalStore.Extension {}
 
     private record SelectionFailed(StreamStore.Select select, IOException reason) implements LocalStore.Extension {}
@@ -113,7 +118,7 @@ final class StoreStreamingHandlers implements Closeable {
                         awaiting -> handleWhenTableExists(awaiting.command(), awaiting.checkCount()))
                 .onMessage(StreamStore.Discard.class, this::onDiscard)
                 .onMessage(StreamStore.Seal.class, this::onSeal)
-                .onMessage(StreamStore.Commit.class, this::onCommit)
+                .onMessage(StreamStore.Commit.class, commit -> handleWhenTableExists(commit, /* checkCount= */ 0))
                 .onMessage(StreamStore.Abort.class, this::onAbort)
                 .onMessage(Snapshots.Import.class, this::onImport)
                 .onMessageEquals(DeletionFinished.INSTANCE, Behaviors::same);
@@ -131,14 +136,15 @@ final class StoreStreamingHandlers implements Closeable {
             return Behaviors.same();
         }
         pendingSelections.add(select.selection());
+        var live = new LiveSelection(select, engine, io);
         Io.Outcome<List<OutgoingFiles.Outgoing>> reply = DiskOutcomes.pipeToSelf(
                 context.getSelf(),
-                files -> new SelectionReady(select, files),
+                files -> new SelectionReady(select, files, live.incomplete()),
                 reason -> new SelectionFailed(select, reason));
         if (select.snapshot().isPresent()) {
             io.run(Io.TaskQueue.READ, () -> snapshots.select(select.snapshot().get(), select.requests()), reply);
         } else {
-            new LiveSelection(select, engine, io).start(reply);
+            live.start(reply);
         }
         return Behaviors.same();
     }
@@ -148,7 +154,7 @@ final class StoreStreamingHandlers implements Closeable {
         var selection = ready.select().selection();
         var files = outgoing.add(selection, ready.files());
         if (pendingSelections.remove(selection)) {
-            ready.select().replyTo().tell(new StreamStore.Selected(files));
+            ready.select().replyTo().tell(new StreamStore.Selected(files, ready.incomplete()));
         } else {
             outgoing.releaseAll(selection);
         }
@@ -208,12 +214,12 @@ final class StoreStreamingHandlers implements Closeable {
             context.scheduleOnce(SCHEMA_CHECK_INTERVAL, context.getSelf(), new AwaitingSchema(command, checkCount + 1));
             return Behaviors.same();
         }
-        if (command instanceof StreamStore.Write write) {
-            return onWriteChunk(write);
-        }
-        return command instanceof StreamStore.Rewind rewind
-                ? onRewind(rewind)
-                : onReceive((StreamStore.Receive) command);
+        return switch (command) {
+            case StreamStore.Write write -> onWriteChunk(write);
+            case StreamStore.Rewind rewind -> onRewind(rewind);
+            case StreamStore.Commit commit -> onCommit(commit);
+            default -> onReceive((StreamStore.Receive) command);
+        };
     }
 
     private Behavior<LocalStore.Command> onReceive(StreamStore.Receive receive) {
@@ -292,7 +298,7 @@ final class StoreStreamingHandlers implements Closeable {
     private Behavior<LocalStore.Command> onCommit(StreamStore.Commit commit) {
         io.run(
                 Io.TaskQueue.FLUSH,
-                () -> commit(commit.id()),
+                () -> commit(commit.id(), commit.incomplete()),
                 Io.Outcome.of(
                         sstables -> confirmCommit(commit, sstables),
                         failure -> commit.replyTo().tell(StreamStore.IoFailed.ofCommit(failure))));
@@ -305,13 +311,13 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     /** Asserts that the table has kept its tombstones during the stream, and makes the received SSTables live. */
-    private int commit(ReceiveId id) throws IOException {
+    private int commit(ReceiveId id, List<TokenRange> incomplete) throws IOException {
         // For a stream that is not registered, the default makes the difference negative, so the assertion passes.
         long purgesSinceBegin = purgeCount(id) - purgeCountsAtBegin.getOrDefault(id, Long.MAX_VALUE);
         // One purge is allowed, because it may already have been in progress when the stream began.
         boolean isSafe = purgesSinceBegin <= 1 || !engine.keepsTombstonesForStreams();
         Assertion.PURGE_AWAITS_INCOMING_FILES.require(isSafe, "%s purged while %s sent it", id.table(), id.peer());
-        return incoming.commit(id);
+        return incoming.commit(id, incomplete);
     }
 
     private long purgeCount(ReceiveId id) {

@@ -5,6 +5,7 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer.FailureCause;
@@ -14,8 +15,10 @@ import io.ringsim.storage.disk.NoSpaceLeftException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The messages that streaming sends to a node's store, in addition to those of {@link LocalStore}.
@@ -78,8 +81,18 @@ public interface StreamStore {
     /** The reply to {@link Select}. */
     sealed interface SelectOutcome permits Selected, IoFailed {}
 
-    /** The selected files, grouped by table. */
-    record Selected(List<StreamableFile> files) implements SelectOutcome {
+    /**
+     * The selected files, grouped by table.
+     *
+     * @param incomplete the requested ranges in which a table lacks data. The files have what is readable there, so a
+     *     receiver must record the ranges with its {@link Commit}. Empty for a repair and for a snapshot
+     */
+    record Selected(List<StreamableFile> files, SortedMap<TableId, List<TokenRange>> incomplete)
+            implements SelectOutcome {
+        public Selected(List<StreamableFile> files) {
+            this(files, Collections.emptySortedMap());
+        }
+
         public Selected {
             files = List.copyOf(files);
         }
@@ -249,8 +262,17 @@ public interface StreamStore {
     /** The reply when a received file is complete and fsynced. */
     record Sealed(int sequence) implements SealOutcome {}
 
-    /** Makes all sealed files visible to reads, atomically. */
-    record Commit(ReceiveId id, ActorRef<? super CommitOutcome> replyTo) implements Incoming {}
+    /**
+     * Makes all sealed files visible to reads, atomically.
+     *
+     * @param incomplete the ranges in which the sender lacks data. The table first records them durably as incomplete
+     */
+    record Commit(ReceiveId id, List<TokenRange> incomplete, ActorRef<? super CommitOutcome> replyTo)
+            implements Incoming {
+        public Commit(ReceiveId id, ActorRef<? super CommitOutcome> replyTo) {
+            this(id, List.of(), replyTo);
+        }
+    }
 
     /** The reply to {@link Commit}. */
     sealed interface CommitOutcome permits Committed, IoFailed {}

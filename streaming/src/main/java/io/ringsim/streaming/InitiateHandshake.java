@@ -38,7 +38,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
 
     /** Announces this end's files and waits until the peer is ready to receive them. */
     private Behavior<Command> announce(List<StreamableFile> files, List<Summary> incoming) {
-        setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), OpenTasks.summaries(files)));
+        setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), lifecycle.summaries(files)));
         lifecycle.enter(State.PREPARING);
         return lifecycle
                 .negotiating()

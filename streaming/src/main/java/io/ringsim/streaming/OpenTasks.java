@@ -2,10 +2,12 @@ package io.ringsim.streaming;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.TableId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.PersistentMap;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Summary;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,14 +28,22 @@ record OpenTasks(
     }
 
     static List<Summary> summaries(List<StreamableFile> files) {
+        return summaries(files, Collections.emptySortedMap());
+    }
+
+    /** Returns a summary for each table that has files or incomplete ranges. */
+    static List<Summary> summaries(List<StreamableFile> files, SortedMap<TableId, List<TokenRange>> incomplete) {
+        var tables = byTable(files);
+        incomplete.keySet().forEach(table -> tables.putIfAbsent(table, List.of()));
         var summaries = new ArrayList<Summary>();
-        for (var table : byTable(files).entrySet()) {
+        for (var table : tables.entrySet()) {
             int components = table.getValue().stream()
                     .mapToInt(StreamableFile::components)
                     .sum();
             long bytes =
                     table.getValue().stream().mapToLong(StreamableFile::bytes).sum();
-            summaries.add(new Summary(table.getKey(), components, bytes));
+            summaries.add(
+                    new Summary(table.getKey(), components, bytes, incomplete.getOrDefault(table.getKey(), List.of())));
         }
         return summaries;
     }

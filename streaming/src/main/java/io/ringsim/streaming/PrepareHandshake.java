@@ -57,7 +57,7 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
             return session.stream(List.of(), prepare.summaries());
         }
         return selecting(prepare.requests(), "preparing", files -> {
-            setup.wire().send(new Prepare(setup.id(), List.of(), OpenTasks.summaries(files)));
+            setup.wire().send(new Prepare(setup.id(), List.of(), lifecycle.summaries(files)));
             return session.stream(files, prepare.summaries());
         });
     }

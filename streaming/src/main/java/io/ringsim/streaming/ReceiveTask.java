@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.ReceiveId;
@@ -21,6 +22,7 @@ import io.ringsim.storage.StreamStore.Seal;
 import io.ringsim.storage.StreamStore.SealOutcome;
 import io.ringsim.storage.StreamStore.Sealed;
 import io.ringsim.streaming.StreamMessage.FileHeader;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,6 +50,7 @@ final class ReceiveTask {
     record NotStored(IoFailed failure) implements Command {}
 
     private final ReceiveId id;
+    private final List<TokenRange> incomplete;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super StreamSession.Command> session;
     private final ActorRef<SealOutcome> sealAdapter;
@@ -57,9 +60,11 @@ final class ReceiveTask {
     private ReceiveTask(
             ActorContext<Command> context,
             ReceiveId id,
+            List<TokenRange> incomplete,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super StreamSession.Command> session) {
         this.id = id;
+        this.incomplete = incomplete;
         this.store = store;
         this.session = session;
         this.sealAdapter = context.messageAdapter(SealOutcome.class, ReceiveTask::fromSealOutcome);
@@ -83,17 +88,24 @@ final class ReceiveTask {
      * Creates the task. The caller must already have sent Begin to the store.
      *
      * @param fileCount the number of files that the peer announced
+     * @param incomplete the ranges in which the peer lacks data, which the commit records
      */
     static Behavior<Command> create(
             ReceiveId id,
             int fileCount,
+            List<TokenRange> incomplete,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super StreamSession.Command> session) {
-        return Behaviors.setup(context -> new ReceiveTask(context, id, store, session).receiving(fileCount));
+        return Behaviors.setup(
+                context -> new ReceiveTask(context, id, incomplete, store, session).receiving(fileCount));
     }
 
     /** Waits until the remaining number of files is durable, then commits all files. */
     private Behavior<Command> receiving(int remainingFiles) {
+        if (remainingFiles <= 0) {
+            store.tell(new Commit(id, incomplete, commitAdapter));
+            return committing();
+        }
         return Behaviors.receive(Command.class)
                 .onMessage(Arrived.class, this::onArrived)
                 .onMessage(Durable.class, file -> onDurable(file.sequence(), remainingFiles))
@@ -120,11 +132,7 @@ final class ReceiveTask {
             throw new IllegalStateException("file " + sequence + " of " + id + " is durable but never arrived");
         }
         session.tell(new StreamSession.FileReceived(id.table(), sequence));
-        if (remainingFiles > header.components()) {
-            return receiving(remainingFiles - header.components());
-        }
-        store.tell(new Commit(id, commitAdapter));
-        return committing();
+        return receiving(remainingFiles - header.components());
     }
 
     private Behavior<Command> onRejected(Rejected file) {

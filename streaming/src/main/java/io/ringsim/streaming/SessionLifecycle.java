@@ -11,6 +11,8 @@ import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
@@ -18,6 +20,7 @@ import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
+import io.ringsim.spi.Recovery;
 import io.ringsim.spi.SessionRecord.Failure;
 import io.ringsim.spi.SessionRecord.State;
 import io.ringsim.storage.StreamStore;
@@ -34,8 +37,10 @@ import io.ringsim.streaming.StreamSession.EventOccurred;
 import io.ringsim.streaming.StreamSession.ProtocolViolated;
 import io.ringsim.streaming.StreamSession.Setup;
 import io.ringsim.streaming.StreamSession.Tick;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The behavior common to all states of a session: handles messages that can arrive at any time, ends the session, and
@@ -54,6 +59,12 @@ final class SessionLifecycle {
     private String activityWithoutPeer = "";
 
     private boolean hasPeerCompleted;
+
+    /** The ranges of this end's selection in which its tables lack data. */
+    private SortedMap<TableId, List<TokenRange>> incomplete = Collections.emptySortedMap();
+
+    /** The ranges that this end records as incomplete, because the peer lacks data in them. */
+    private List<MissingData> missing = List.of();
 
     /**
      * Creates the lifecycle of a new session.
@@ -110,7 +121,9 @@ final class SessionLifecycle {
     }
 
     private Behavior<Command> onPeerFailed(SessionFailed failure) {
-        return failLocally(setup.peer(), failure.cause(), setup.peer() + " reported: " + failure.reason());
+        boolean rejectsSelection = failure.cause() == FailureCause.CORRUPT_FILE && !incomplete.isEmpty();
+        var origin = rejectsSelection ? setup.wire().self() : setup.peer();
+        return failLocally(origin, failure.cause(), setup.peer() + " reported: " + failure.reason());
     }
 
     private Behavior<Command> onConnectionLost(ConnectionLost lost) {
@@ -182,7 +195,27 @@ final class SessionLifecycle {
     /** Records that the store has selected the files to send, and returns them. */
     List<StreamableFile> onSelected(StreamSession.FilesSelected selected) {
         recorder.setSelectingFiles(false);
+        incomplete = selected.incomplete();
         return selected.files();
+    }
+
+    /** Returns the announcement of the selected files, with the ranges in which they are incomplete. */
+    List<Summary> summaries(List<StreamableFile> files) {
+        return OpenTasks.summaries(files, incomplete);
+    }
+
+    /** Fails the session because its operation needs ranges in which the source lacks data. */
+    Behavior<Command> rejectIncomplete(NodeId source, List<Summary> summaries) {
+        var tables = summaries.stream()
+                .filter(Summary::isIncomplete)
+                .map(Summary::table)
+                .toList();
+        var reason =
+                source + " lacks data of " + tables + " in ranges that it must stream. " + Recovery.remedyFor(source);
+        if (source.equals(setup.peer())) {
+            setup.wire().send(new SessionFailed(setup.id(), FailureCause.CORRUPT_FILE, reason));
+        }
+        return failLocally(source, FailureCause.CORRUPT_FILE, reason);
     }
 
     /**
@@ -288,7 +321,9 @@ final class SessionLifecycle {
         boolean isCorrupt = failure.map(Failure::cause).equals(Optional.of(FailureCause.CORRUPT_TRANSFER));
         setup.store().tell(new StreamStore.ReleaseAll(selectionId, isCorrupt));
         setup.store().tell(new StreamStore.Abort(id.plan(), setup.peer(), id.index(), failure.isEmpty()));
-        setup.owner().tell(new Ended(id, new SessionEnded(recorder.record(), transfers)));
+        setup.owner()
+                .tell(new Ended(
+                        id, new SessionEnded(recorder.record(), transfers, failure.isEmpty() ? missing : List.of())));
         return terminated();
     }
 
@@ -303,6 +338,16 @@ final class SessionLifecycle {
     void recordTotals(List<Summary> outgoing, List<Summary> incoming) {
         recorder.update(Direction.SENT, side -> Sides.withTotals(side, outgoing));
         recorder.update(Direction.RECEIVED, side -> Sides.withTotals(side, incoming));
+        missing = incoming.stream()
+                .filter(Summary::isIncomplete)
+                .map(this::missingOf)
+                .toList();
+    }
+
+    private MissingData missingOf(Summary summary) {
+        var reason = "its source " + setup.peer() + " lacks data of " + summary.table()
+                + " there, so both reject reads of those keys until a repair";
+        return new MissingData(setup.wire().self(), summary.table().keyspace(), summary.incomplete(), reason);
     }
 
     void reportPrepared() {

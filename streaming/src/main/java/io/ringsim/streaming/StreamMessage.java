@@ -87,7 +87,11 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
                         + REQUEST_BYTES
                         + (long) RANGE_BYTES * request.ranges().size();
             }
-            return bytes + SUMMARY_BYTES * summaries.size();
+            for (var summary : summaries) {
+                bytes += SUMMARY_BYTES
+                        + (long) RANGE_BYTES * summary.incomplete().size();
+            }
+            return bytes;
         }
     }
 
@@ -189,8 +193,20 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         }
     }
 
-    /** The number and total size of the files that one end will send for a table. */
-    record Summary(TableId table, int files, long bytes) {}
+    /**
+     * The number and total size of the files that one end will send for a table.
+     *
+     * @param incomplete the requested ranges in which that end lacks data of the table
+     */
+    record Summary(TableId table, int files, long bytes, List<TokenRange> incomplete) {
+        public Summary(TableId table, int files, long bytes) {
+            this(table, files, bytes, List.of());
+        }
+
+        boolean isIncomplete() {
+            return !incomplete.isEmpty();
+        }
+    }
 
     /**
      * Starts a file, whose content follows as {@link Chunk}s.

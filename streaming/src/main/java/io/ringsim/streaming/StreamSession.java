@@ -10,6 +10,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.FailureHook;
@@ -71,8 +72,9 @@ final class StreamSession implements Handshake.Session {
     /** A message from the local node, as opposed to the peer. */
     sealed interface Local extends Command {}
 
-    /** The files that the store selected for sending. */
-    record FilesSelected(List<StreamableFile> files) implements Local {}
+    /** The files that the store selected for sending, as in {@link StreamStore.Selected}. */
+    record FilesSelected(List<StreamableFile> files, SortedMap<TableId, List<TokenRange>> incomplete)
+            implements Local {}
 
     record ConnectionLost(String reason) implements Local {}
 
@@ -175,6 +177,9 @@ final class StreamSession implements Handshake.Session {
     /** The id under which the store holds references to the outgoing SSTables. */
     private final String selectionId;
 
+    /** Whether this end receives from a peer that lacks data in the requested ranges. */
+    private boolean acceptsIncomplete;
+
     private StreamSession(
             ActorContext<Command> context,
             Setup setup,
@@ -204,14 +209,14 @@ final class StreamSession implements Handshake.Session {
         };
     }
 
-    /** Creates the initiator of a session. The snapshot and the tables are those of {@link RangeStreamer.Stream}. */
-    static Behavior<Command> initiate(
-            Setup setup, StreamPlan.Session plan, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
+    /** Creates the initiator of one session of a plan. */
+    static Behavior<Command> initiate(Setup setup, StreamPlan.Session plan, RangeStreamer.Stream stream) {
         return withTicks(setup, context -> {
             var session = new StreamSession(context, setup, /* isInitiator= */ true, plan.requests(), plan.transfers());
+            session.acceptsIncomplete = stream.acceptsIncomplete();
             return plan.offers().isEmpty()
                     ? session.connect(List.of())
-                    : session.selectOffers(plan.offers(), snapshot, tables);
+                    : session.selectOffers(plan.offers(), stream.snapshot(), stream.tables());
         });
     }
 
@@ -249,11 +254,18 @@ final class StreamSession implements Handshake.Session {
 
     private Behavior<Command> connect(List<StreamableFile> files) {
         lifecycle.recordProgress();
+        var offered = lifecycle.summaries(files);
+        if (offered.stream().anyMatch(Summary::isIncomplete)) {
+            return lifecycle.rejectIncomplete(setup.wire().self(), offered);
+        }
         return files.isEmpty() && requests.isEmpty() ? lifecycle.complete() : handshake.initiate(requests, files);
     }
 
     @Override
     public Behavior<Command> stream(List<StreamableFile> files, List<Summary> incoming) {
+        if (!acceptsIncomplete && incoming.stream().anyMatch(Summary::isIncomplete)) {
+            return lifecycle.rejectIncomplete(setup.peer(), incoming);
+        }
         lifecycle.enter(State.STREAMING);
         lifecycle.recordTotals(OpenTasks.summaries(files), incoming);
         return withPolicy(() -> {
@@ -271,7 +283,7 @@ final class StreamSession implements Handshake.Session {
         boolean oneByOne = protocol().sendsOneByOne();
         var tasks = OpenTasks.NONE;
         for (var summary : incoming) {
-            if (summary.files() > 0) {
+            if (summary.files() > 0 || summary.isIncomplete()) {
                 tasks = tasks.withReceiver(
                         summary.table(),
                         spawnReceiver(summary, tasks.receiving().size()));
@@ -293,7 +305,7 @@ final class StreamSession implements Handshake.Session {
     private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int taskIndex) {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
         setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
-        var task = ReceiveTask.create(id, summary.files(), setup.store(), context.getSelf());
+        var task = ReceiveTask.create(id, summary.files(), summary.incomplete(), setup.store(), context.getSelf());
         return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }
 
@@ -581,7 +593,7 @@ final class StreamSession implements Handshake.Session {
 
     private static Command fromSelectOutcome(StreamStore.SelectOutcome outcome) {
         return outcome instanceof StreamStore.Selected selected
-                ? new FilesSelected(selected.files())
+                ? new FilesSelected(selected.files(), selected.incomplete())
                 : ContentFailed.cannot("select files", (StreamStore.IoFailed) outcome);
     }
 }

@@ -18,7 +18,7 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.FailureCause;
-import io.ringsim.spi.RangeStreamer.SessionResult;
+import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.streaming.StreamMessage.Opening;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamInit;
@@ -167,8 +167,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     /** A running plan of this node, with the results of its finished sessions. */
     private record RunningPlan(
-            int sessionCount, ActorRef<? super RangeStreamer.Event> replyTo, List<SessionResult> results) {
-        RunningPlan withResult(SessionResult result) {
+            int sessionCount, ActorRef<? super RangeStreamer.Event> replyTo, List<SessionEnded> results) {
+        RunningPlan withResult(SessionEnded result) {
             var newResults = new ArrayList<>(results);
             newResults.add(result);
             return new RunningPlan(sessionCount, replyTo, newResults);
@@ -294,10 +294,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
         for (var session : plan.sessions()) {
             var key = new SessionKey(new SessionId(stream.plan(), setup.self(), session.index()), session.peer());
-            spawn(
-                    key,
-                    stream.operation(),
-                    end -> StreamSession.initiate(end, session, stream.snapshot(), stream.tables()));
+            spawn(key, stream.operation(), end -> StreamSession.initiate(end, session, stream));
         }
         finishIfEnded(stream.plan());
         return this;
@@ -332,9 +329,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         getContext().stop(session.actor());
         report(ended.session(), ended.event());
         if (isInitiatedLocally(ended.session())) {
-            plans.computeIfPresent(
-                    ended.session().plan(),
-                    (any, running) -> running.withResult(ended.event().result()));
+            plans.computeIfPresent(ended.session().plan(), (any, running) -> running.withResult(ended.event()));
             finishIfEnded(ended.session().plan());
         }
         return this;
@@ -359,7 +354,12 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         var running = plans.get(plan);
         if (running != null && running.isFinished()) {
             plans.remove(plan);
-            var finished = new RangeStreamer.Finished(plan, running.results());
+            var finished = new RangeStreamer.Finished(
+                    plan,
+                    running.results().stream().map(SessionEnded::result).toList(),
+                    running.results().stream()
+                            .flatMap(ended -> ended.missing().stream())
+                            .toList());
             setup.subscriber().tell(finished);
             running.replyTo().tell(finished);
         }

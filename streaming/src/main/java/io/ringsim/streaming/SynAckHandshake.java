@@ -36,7 +36,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     }
 
     private Behavior<Command> onSynAck(PrepareSynAck synAck, List<StreamableFile> files) {
-        if (!synAck.summaries().isEmpty()) {
+        if (synAck.summaries().stream().anyMatch(summary -> summary.files() > 0)) {
             setup.wire().send(new PrepareAck(setup.id()));
         }
         return session.stream(files, synAck.summaries());
@@ -61,7 +61,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     }
 
     private Behavior<Command> sendSynAck(List<StreamableFile> files, List<Summary> incoming) {
-        setup.wire().send(new PrepareSynAck(setup.id(), OpenTasks.summaries(files)));
+        setup.wire().send(new PrepareSynAck(setup.id(), lifecycle.summaries(files)));
         return files.isEmpty() ? session.stream(files, incoming) : awaitingAck(files, incoming);
     }
 

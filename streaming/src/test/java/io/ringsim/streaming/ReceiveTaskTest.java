@@ -24,7 +24,7 @@ class ReceiveTaskTest {
     private final TestInbox<LocalStore.Command> store = TestInbox.create();
     private final TestInbox<StreamSession.Command> session = TestInbox.create();
     private final BehaviorTestKit<ReceiveTask.Command> task = BehaviorTestKit.create(
-            ReceiveTask.create(new ReceiveId("p", node(1), 0, ORDERS), 2, store.getRef(), session.getRef()));
+            ReceiveTask.create(new ReceiveId("p", node(1), 0, ORDERS), 2, List.of(), store.getRef(), session.getRef()));
 
     @Test
     void acknowledgesAFileOnlyWhenItIsDurable() {

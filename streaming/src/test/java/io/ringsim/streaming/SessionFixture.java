@@ -19,6 +19,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
@@ -51,6 +52,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One end of a session in isolation, with a sample of every message that it can receive. */
@@ -87,9 +89,15 @@ final class SessionFixture {
                 ranges -> true,
                 owner.getRef(),
                 (step, end) -> {});
-        kit = BehaviorTestKit.create(
-                plan.map(session -> StreamSession.initiate(setup, session, Optional.empty(), List.of()))
-                        .orElseGet(() -> StreamSession.follow(setup)));
+        kit = BehaviorTestKit.create(plan.map(session -> StreamSession.initiate(
+                        setup,
+                        session,
+                        new RangeStreamer.Stream(
+                                ID.plan(),
+                                "Bootstrap",
+                                session.transfers(),
+                                TestInbox.<RangeStreamer.Event>create().getRef())))
+                .orElseGet(() -> StreamSession.follow(setup)));
     }
 
     static SessionFixture initiating(StreamingSettings settings, StreamPlan.Session plan) {
@@ -217,7 +225,7 @@ final class SessionFixture {
                 new Complete(ID),
                 new SessionFailed(ID, FailureCause.OTHER, "enough"),
                 new KeepAlive(ID),
-                new FilesSelected(List.of(FILE)),
+                new FilesSelected(List.of(FILE), new TreeMap<>()),
                 new StreamSession.ConnectionLost("reset"),
                 new StreamSession.Cancel("no more"),
                 new StreamSession.FileProgressed(Direction.SENT, ORDERS, 0, 50),

@@ -29,6 +29,7 @@ import io.ringsim.streaming.StreamSession.FilesSelected;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ class StreamSession41Test {
             var plan = new StreamPlan.Session(node(2), 0, RANGES, offers ? RANGES : List.of(), List.of());
             var end = SessionFixture.initiating(settings, plan);
             if (state.compareTo(State.INITIATOR_STREAMING) >= 0) {
-                end.kit.run(new FilesSelected(List.of(FILE)));
+                end.kit.run(new FilesSelected(List.of(FILE), new TreeMap<>()));
                 end.kit.run(new PrepareSynAck(ID, SUMMARIES));
             }
             if (state == State.WAIT_COMPLETE_OF_OWN_TASKS) {
@@ -112,7 +113,7 @@ class StreamSession41Test {
         if (state == State.PREPARING || state == State.RECEIVING_WITHOUT_ACK) {
             return end;
         }
-        end.kit.run(new FilesSelected(List.of(FILE)));
+        end.kit.run(new FilesSelected(List.of(FILE), new TreeMap<>()));
         if (state != State.PREPARED) {
             end.kit.run(new PrepareAck(ID));
         }

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,7 +115,7 @@ class StreamSessionTest {
         if (state == State.PREPARING) {
             return;
         }
-        end.kit.run(new FilesSelected(List.of(FILE)));
+        end.kit.run(new FilesSelected(List.of(FILE), new TreeMap<>()));
         switch (state) {
             case WAIT_COMPLETE_OF_OWN_TASKS -> end.kit.run(new Complete(ID));
             case WAIT_COMPLETE_OF_PEER -> {

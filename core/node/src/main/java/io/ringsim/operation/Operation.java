@@ -98,8 +98,10 @@ public interface Operation {
      *
      * @param missing the data that the peer could not fetch
      * @param failure why the peer could not fetch it, if a node is at fault
+     * @param incomplete the ranges that the peer has fetched and recorded as incomplete, because their sources lack data
      */
-    record Confirmed(NodeId peer, List<MissingData> missing, Optional<Failure> failure) implements Command {
+    record Confirmed(NodeId peer, List<MissingData> missing, Optional<Failure> failure, List<MissingData> incomplete)
+            implements Command {
         /** Creates the message with an unmodifiable copy of the list. */
         public Confirmed {
             missing = List.copyOf(missing);

@@ -200,7 +200,10 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         for (var session : sessions) {
             for (var replica : session.replicas()) {
                 if (!choice.alive().test(replica)) {
-                    return new Refusal(Refusal.Kind.NODE_DOWN, "Endpoint not alive: " + replica, replica);
+                    return new Refusal(
+                            Refusal.Kind.NODE_DOWN,
+                            "Endpoint not alive: " + replica + ". Start it, or first replace or remove it",
+                            replica);
                 }
             }
         }

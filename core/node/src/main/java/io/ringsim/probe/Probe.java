@@ -58,6 +58,10 @@ public enum Probe {
     OLD_DATA_SET_ASIDE(
             "a replica has set aside the old data of its incomplete ranges, which a repair has not filled yet"),
     UNFETCHED_RANGES_MARKED("a node learns that it has gained ranges of a removed node while it was down"),
+    INCOMPLETE_RANGES_RECEIVED(
+            "a receiver has recorded the ranges that its source lacks, and has not yet added the files"),
+    DAMAGED_SOURCE_SCRUBBED(
+            "a replacement or removal has a source verify its files, because a stream has failed on one"),
     RANGES_FILLED("a repair has made incomplete ranges of a replica complete"),
     DAMAGED_COPIES_MERGED("a repair has merged the replicas of a range that too few of them hold completely"),
     LOSS_ACCEPTED("a forced repair completes a range that too few replicas hold completely"),

@@ -4,6 +4,7 @@ import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Transfer;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,8 @@ public interface RangeStreamer {
      * @param operation the stream operation, such as {@code Bootstrap} or {@code Unbootstrap}
      * @param snapshot the snapshot from which this node sends, instead of its live tables
      * @param tables the {@linkplain TableId#withoutIncarnation names} of the only tables that this node sends; empty for all
+     * @param acceptsIncomplete whether this node fetches from a source that lacks data in the ranges, and records those
+     *     as incomplete. Otherwise the session fails
      */
     record Stream(
             String plan,
@@ -41,6 +44,7 @@ public interface RangeStreamer {
             List<Transfer> transfers,
             Optional<Snapshots.Stored> snapshot,
             List<TableId> tables,
+            boolean acceptsIncomplete,
             ActorRef<? super Event> replyTo)
             implements Command {
         /** Creates the command with immutable copies of the lists. */
@@ -49,9 +53,25 @@ public interface RangeStreamer {
             tables = List.copyOf(tables);
         }
 
-        /** Creates a plan that streams all live tables. */
+        /** Creates a plan whose sources must be complete. */
+        public Stream(
+                String plan,
+                String operation,
+                List<Transfer> transfers,
+                Optional<Snapshots.Stored> snapshot,
+                List<TableId> tables,
+                ActorRef<? super Event> replyTo) {
+            this(plan, operation, transfers, snapshot, tables, /* acceptsIncomplete= */ false, replyTo);
+        }
+
+        /** Creates a plan that streams all live tables, whose sources must be complete. */
         public Stream(String plan, String operation, List<Transfer> transfers, ActorRef<? super Event> replyTo) {
             this(plan, operation, transfers, Optional.empty(), List.of(), replyTo);
+        }
+
+        /** Returns a copy with the given {@link #acceptsIncomplete}. */
+        public Stream withAcceptsIncomplete(boolean accepts) {
+            return new Stream(plan, operation, transfers, snapshot, tables, accepts, replyTo);
         }
     }
 
@@ -110,12 +130,21 @@ public interface RangeStreamer {
      * A session completed or failed. Sent once per session.
      *
      * @param transfers the transfers that the session was to make; empty at the end that did not initiate it
+     * @param missing the ranges that this end has recorded as incomplete, because the peer lacks data of a table in them;
+     *     empty if the session failed
      */
     @API(status = API.Status.EXPERIMENTAL)
-    record SessionEnded(SessionRecord session, List<Transfer> transfers) implements SessionEvent {
-        /** Creates the event with an immutable copy of the list. */
+    record SessionEnded(SessionRecord session, List<Transfer> transfers, List<MissingData> missing)
+            implements SessionEvent {
+        /** Creates the event with immutable copies of the lists. */
         public SessionEnded {
             transfers = List.copyOf(transfers);
+            missing = List.copyOf(missing);
+        }
+
+        /** Creates the event of a session without missing data. */
+        public SessionEnded(SessionRecord session, List<Transfer> transfers) {
+            this(session, transfers, List.of());
         }
 
         /** {@return the summary of the record, which the outcome of an operation lists} */
@@ -137,12 +166,22 @@ public interface RangeStreamer {
         }
     }
 
-    /** All sessions of a plan have ended. Sent once per plan. */
+    /**
+     * All sessions of a plan have ended. Sent once per plan.
+     *
+     * @param missing the {@linkplain SessionEnded#missing missing data} of all sessions
+     */
     @API(status = API.Status.EXPERIMENTAL)
-    record Finished(String plan, List<SessionResult> sessions) implements Event {
-        /** Creates the event with an immutable copy of the list. */
+    record Finished(String plan, List<SessionResult> sessions, List<MissingData> missing) implements Event {
+        /** Creates the event with immutable copies of the lists. */
         public Finished {
             sessions = List.copyOf(sessions);
+            missing = List.copyOf(missing);
+        }
+
+        /** Creates the event of a plan without missing data. */
+        public Finished(String plan, List<SessionResult> sessions) {
+            this(plan, sessions, List.of());
         }
 
         /** {@return whether every session completed successfully} */

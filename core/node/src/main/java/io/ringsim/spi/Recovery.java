@@ -1,6 +1,8 @@
 package io.ringsim.spi;
 
 import io.ringsim.data.TableId;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import java.util.List;
 
@@ -11,6 +13,12 @@ import java.util.List;
  * as <em>incomplete</em>. It takes part in no read or Paxos round of those tokens until a repair has <em>filled</em> them.
  */
 public sealed interface Recovery {
+    /** Returns the sentences that tell an operator how to make the incomplete ranges of a node complete. */
+    static String remedyFor(NodeId node) {
+        return "Repair " + node
+                + " once every other replica is up, replaced or removed. If too few replicas have the data,"
+                + " restore the damaged files, or accept the loss by a repair with force";
+    }
 
     /**
      * What a repair must know of one table of a replica, within the ranges of its session.
@@ -32,6 +40,9 @@ public sealed interface Recovery {
 
     /** Verifies all SSTables of a keyspace and of the Paxos state, and salvages the corrupt ones, like {@code nodetool scrub}. */
     record Scrub(String keyspace) implements Recovery {}
+
+    /** Records that all tables with rows are incomplete in ranges that the node does not serve yet. */
+    record MarkUnstreamed(List<KeyspaceRanges> ranges) implements Recovery {}
 
     /**
      * Admits validations and repair streams to incomplete ranges. A lost partition may have had a tombstone that the other

@@ -147,7 +147,10 @@ class RepairTest {
             ring.runFor(MINUTE);
             assertThat(ring.operate("n1", repair(Parallelism.PARALLEL, false)))
                     .containsExactly(new Operation.Refused(Operation.Failure.of(
-                            Operation.Cause.NODE_DOWN, "Endpoint not alive: n3", new NodeId("n3"), new NodeId("n1"))));
+                            Operation.Cause.NODE_DOWN,
+                            "Endpoint not alive: n3. Start it, or first replace or remove it",
+                            new NodeId("n3"),
+                            new NodeId("n1"))));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.hardware.NodeCpu;
 import io.ringsim.hardware.NodeDisks;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Node;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -164,8 +165,9 @@ public interface RingInspector {
     }
 
     /**
-     * Returns whether a node may have lacked ranges at a time, because a removal had finished without its fetch. That
-     * holds from the start of the first removal until the node has completed a full repair after the last one.
+     * Returns whether a node may have lacked ranges at a time, because a removal had finished without its fetch, or a
+     * replacement or removal has reported them as missing. That holds from the start of the first such operation until the
+     * node has completed a full repair after the last one.
      */
     default boolean mayLackRemovedRanges(NodeId node, Duration time) {
         var states = peekState(node(node))
@@ -174,12 +176,12 @@ public interface RingInspector {
         boolean isNamed = states.flatMap(state -> state.knowledge().topology().stream())
                 .flatMap(topology -> topology.departures().stream())
                 .anyMatch(departure -> departure.incomplete().contains(node));
-        if (!isNamed) {
-            return false;
-        }
+        boolean recordsLosses =
+                storesRows() && settings().operations().rules().has(Improvement.SALVAGES_CORRUPT_TABLES);
         var lastRemovalEnd = operations().stream()
-                .filter(removal ->
-                        removal.leadsTo(Status.REMOVED) && removal.startedAt().compareTo(time) <= 0)
+                .filter(removal -> (isNamed && removal.leadsTo(Status.REMOVED))
+                        || (recordsLosses && removal.hasLeftIncomplete(node)))
+                .filter(removal -> removal.startedAt().compareTo(time) <= 0)
                 .map(removal -> removal.endedAt().orElseGet(this::now))
                 .max(Duration::compareTo);
         return lastRemovalEnd.isPresent()

@@ -147,6 +147,13 @@ public final class TrackedOperation {
         return !hasEffect(Effect.MAINTENANCE) && !isRestart() && !isStart();
     }
 
+    /** Returns whether this is a replacement or removal that has reported missing data on a replica. */
+    boolean hasLeftIncomplete(NodeId replica) {
+        return request.flatMap(Request::deadNode).isPresent()
+                && outcome().orElse(null) instanceof Operation.Completed completed
+                && completed.missing().stream().anyMatch(data -> data.replica().equals(replica));
+    }
+
     /** {@return whether this is a completed repair of all the node's data} */
     public boolean hasRepaired() {
         return isCompleted() && request.equals(Optional.of(new Repair(node, RepairOptions.ALL)));

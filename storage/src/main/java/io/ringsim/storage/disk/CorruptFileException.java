@@ -9,7 +9,7 @@ public final class CorruptFileException extends IOException {
      * a snapshot does not contain the table's manifest.
      */
     public static final String REBUILD_TABLE =
-            "run ringsim admin repair (with a storage-conf.xml, first move the table's directory out of each data directory of the stopped node)";
+            "run ringsim admin repair once all replicas are up, replaced or removed (with a storage-conf.xml, first move the table's directory out of each data directory of the stopped node)";
 
     private static final long serialVersionUID = 1L;
 

@@ -153,8 +153,10 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
     }
 
     private static StreamStore.Selected mergeSelections(StreamStore.Selected first, StreamStore.Selected second) {
+        var incomplete = new TreeMap<>(first.incomplete());
+        incomplete.putAll(second.incomplete());
         return new StreamStore.Selected(
-                Stream.concat(first.files().stream(), second.files().stream()).toList());
+                Stream.concat(first.files().stream(), second.files().stream()).toList(), incomplete);
     }
 
     private static LocalStore.Load addLoads(LocalStore.Load first, LocalStore.Load second) {

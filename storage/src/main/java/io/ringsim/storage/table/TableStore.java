@@ -545,6 +545,11 @@ public final class TableStore {
         return select(ranges, () -> availability.checkComplete(ranges));
     }
 
+    /** Selects like {@link #select(List)}, also in incomplete ranges, which the caller must pass on with the data. */
+    public Selection selectReadable(List<TokenRange> ranges) throws IOException {
+        return select(ranges, () -> {});
+    }
+
     /** Selects all data like {@link #select}, but the table need only be complete in the ranges that its node owns. */
     public Selection selectAll(List<TokenRange> owned) throws IOException {
         return select(wholeRing(), () -> availability.checkComplete(owned));

@@ -33,7 +33,8 @@ record AwaitedReplicas(Request request, RingKnowledge knowledge, Predicate<NodeI
         }
         var reason = awaited + " are down, and may have the only copies of writes to the ranges of " + dead()
                 + ". Start them. If they are lost too, force the "
-                + (request instanceof Replace ? "replacement" : "removal") + ", and repair the ranges that it reports";
+                + (request instanceof Replace ? "replacement" : "removal")
+                + ", replace or remove them, and then repair the ranges that it reports";
         return Optional.of(new Refusal(Refusal.Kind.NO_SOURCE, reason, List.copyOf(awaited)));
     }
 

@@ -47,12 +47,13 @@ import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs a topology change that is recorded in the metadata log. A change consists of three log entries, which are separated by
@@ -134,8 +135,10 @@ public final class LoggedChange {
     private final ChangeProposer proposer;
     private final List<SessionResult> sessions = new ArrayList<>();
 
-    /** The sources whose corrupt files have failed a session of a forced replacement, which continues without them. */
-    private final SortedSet<NodeId> corruptSources = new TreeSet<>();
+    private final DamagedSources damagedSources;
+
+    /** The ranges that this node has recorded as incomplete, because their sources lack data. */
+    private final Set<MissingData> incomplete = new LinkedHashSet<>();
 
     private int streamPlanCount;
 
@@ -146,6 +149,11 @@ public final class LoggedChange {
         this.node = request.node();
         this.planner = new ChangePlanner(operation.settings(), request);
         this.proposer = new ChangeProposer(operation.node(), steps, request, this::fail);
+        this.damagedSources = new DamagedSources(operation, steps);
+    }
+
+    DamagedSources damagedSources() {
+        return damagedSources;
     }
 
     ChangePlanner planner() {
@@ -224,7 +232,7 @@ public final class LoggedChange {
         }
         return preparing(knowledge, endpointFor(location, announce), revalidate, started -> {
             Probe.CHANGE_RECORDED.reach();
-            steps.setProgress(new ChangeProgress(started, List.of()));
+            steps.setProgress(new ChangeProgress(started, List.of(), List.of()));
             return awaitingLiveness(started, later -> planning(later, streams, List.of()));
         });
     }
@@ -235,7 +243,8 @@ public final class LoggedChange {
         var earlier = operation
                 .progress()
                 .filter(any -> operation.isResumable())
-                .orElse(new ChangeProgress(knowledge, List.of()));
+                .orElse(new ChangeProgress(knowledge, List.of(), List.of()));
+        incomplete.addAll(earlier.incomplete());
         return awaitingLiveness(
                 knowledge,
                 later -> planning(later, streams, reusableTransfers(earlier.done(), earlier.planned(), later)));
@@ -308,7 +317,7 @@ public final class LoggedChange {
                             "the ring has changed, so the change of " + node + " is aborted: "
                                     + impossible.get().reason()));
         }
-        var isSource = knowledge.alive(operation.node()).and(peer -> !corruptSources.contains(peer));
+        var isSource = knowledge.alive(operation.node()).and(peer -> !damagedSources.isSkipped(peer));
         var plan = missingSources(knowledge)
                 .map(MovementPlan.class::cast)
                 .orElseGet(() -> planner.plan(knowledge, isSource));
@@ -319,11 +328,13 @@ public final class LoggedChange {
         var remaining = planner.remainingTransfers(change.movement().transfers(), completed);
         change.movement().warnings().forEach(steps::report);
         steps.reportMissing(change.movement().missing());
+        Next stream = marked -> streaming(marked, change, streams, remaining, completed);
         return fencingWrites(
                 knowledge,
                 remaining,
                 later -> planning(later, streams, reusableTransfers(completed, knowledge, later)),
-                fenced -> streaming(fenced, change, streams, remaining, completed));
+                fenced -> damagedSources.markUnstreamed(
+                        fenced, change.movement().missing(), stream, (later, why) -> fail(why)));
     }
 
     /** Returns why the change needs replicas that are down. */
@@ -353,7 +364,8 @@ public final class LoggedChange {
                 steps,
                 operation,
                 knowledge,
-                events -> new RangeStreamer.Stream(planId, streams.name(), remaining, events),
+                events -> new RangeStreamer.Stream(planId, streams.name(), remaining, events)
+                        .withAcceptsIncomplete(request instanceof Replace),
                 completed,
                 streams.stage(),
                 streams.tokens(),
@@ -368,7 +380,9 @@ public final class LoggedChange {
             RangeStreamer.Finished outcome) {
         var completed = new ArrayList<>(completedBefore);
         outcome.sessions().forEach(session -> completed.addAll(session.done()));
-        steps.setProgress(new ChangeProgress(change.plannedFrom(), completed));
+        incomplete.addAll(outcome.missing());
+        steps.reportMissing(outcome.missing());
+        steps.setProgress(new ChangeProgress(change.plannedFrom(), completed, List.copyOf(incomplete)));
         boolean isCancelled =
                 outcome.sessions().stream().anyMatch(session -> session.cause() == FailureCause.CANCELLED);
         // A changed ring can make sessions fail. The switch then finds the plan outdated, and plans again.
@@ -380,17 +394,20 @@ public final class LoggedChange {
             return handingOff(knowledge, newRound(change, streams, completed));
         }
         sessions.addAll(outcome.sessions());
-        var corrupt = outcome.sessions().stream()
-                .filter(session -> session.cause() == FailureCause.CORRUPT_FILE
-                        || session.cause() == FailureCause.CORRUPT_TRANSFER)
-                .map(SessionResult::peer)
-                .toList();
-        if (request instanceof Replace replace && replace.force() && !isCancelled && corruptSources.addAll(corrupt)) {
-            steps.report("Continuing without " + corruptSources + ", whose files are corrupt");
-            return planning(knowledge, streams, reusableTransfers(completed, change.plannedFrom(), knowledge));
+        Next giveUp = later -> {
+            steps.report("Some data streaming failed. " + streams.remedy());
+            return failOrUndo(later, steps.failureOf(outcome));
+        };
+        if (!(request instanceof Replace replace) || isCancelled) {
+            return giveUp.apply(knowledge);
         }
-        steps.report("Some data streaming failed. " + streams.remedy());
-        return failOrUndo(knowledge, steps.failureOf(outcome));
+        Next retry = later -> planning(later, streams, reusableTransfers(completed, change.plannedFrom(), later));
+        return damagedSources.scrubOrElse(
+                knowledge,
+                Optional.of(steps.failureOf(outcome)),
+                change.movement().transfers(),
+                retry,
+                later -> (replace.force() && damagedSources.skip(outcome.sessions()) ? retry : giveUp).apply(later));
     }
 
     /** Waits until a leaving node has handed over its hints and batchlog entries. Other changes skip this step. */
@@ -554,7 +571,10 @@ public final class LoggedChange {
                     .tell(new PersistState(
                             Stage.COMPLETED, knowledge.view().ring().tokensOf(node), List.of()));
         }
-        return streams.onCompleted().apply(new Completed(sessions, missing));
+        return streams.onCompleted()
+                .apply(new Completed(
+                        sessions,
+                        Stream.concat(missing.stream(), incomplete.stream()).toList()));
     }
 
     /** Fails the operation. A move and a join without streaming cannot be resumed, so they are undone. */

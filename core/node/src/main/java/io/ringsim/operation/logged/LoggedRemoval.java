@@ -143,7 +143,8 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
             return finish(
                     knowledge,
                     knowledge.view().generation(dead),
-                    new RemovalProgress(planned, new TreeMap<>(), missing, Optional.empty()));
+                    new RemovalProgress(
+                            planned, new TreeMap<>(), missing, Optional.empty(), earlierProgress.incomplete()));
         }
         return change.fencingWrites(
                 knowledge,
@@ -199,6 +200,16 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
     @Override
     public Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         isReplicaDown = false;
+        return change.damagedSources()
+                .scrubOrElse(
+                        knowledge,
+                        progress.failure(),
+                        progress.change().movement().transfers(),
+                        scrubbed -> planning(scrubbed, progress, List.of()),
+                        latest -> switchOrFail(latest, generation, progress));
+    }
+
+    private Behavior<Command> switchOrFail(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         var movement = progress.change().movement();
         var unexpectedlyMissing = new ArrayList<>(progress.missing());
         unexpectedlyMissing.removeAll(movement.missing());
@@ -212,6 +223,7 @@ final class LoggedRemoval implements RemoveNodeSteps.Protocol {
                     + " stays REMOVING; run the removal again. If it keeps failing, force it"));
         }
         steps.reportMissing(unexpectedlyMissing);
+        steps.reportMissing(progress.incomplete());
         var planned = progress.change().plannedFrom();
         Next replan =
                 later -> planning(later, progress, change.reusableTransfers(movement.transfers(), planned, later));

@@ -20,6 +20,7 @@ import io.ringsim.operation.step.Steps;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Maintenance.RepairState;
+import io.ringsim.spi.Recovery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /** Sends the requests of one repair in batches, and waits for the responses to each batch. */
-final class RepairRequests {
+public final class RepairRequests {
     /** A request to a replica, which is built from its id. */
     record Call(NodeId replica, LongFunction<RepairMessage.Request> request) {}
 
@@ -63,7 +64,7 @@ final class RepairRequests {
     /** The sequence number of the latest batch. Responses with another number are stale. */
     private int sequence;
 
-    RepairRequests(OperationContext operation, Steps steps) {
+    public RepairRequests(OperationContext operation, Steps steps) {
         this.operation = operation;
         this.steps = steps;
     }
@@ -79,6 +80,20 @@ final class RepairRequests {
         }
         return awaiting(
                 knowledge, participants, calls.stream().map(Call::replica).toList(), next);
+    }
+
+    /** Runs each step of a recovery on each of the nodes, and continues with {@code next} once all are durable. */
+    public Behavior<Command> recover(
+            RingKnowledge knowledge,
+            List<NodeId> nodes,
+            List<? extends Recovery> recovery,
+            Steps.Next next,
+            Steps.OnFailure onFailure) {
+        var calls = nodes.stream()
+                .flatMap(node ->
+                        recovery.stream().map(step -> new Call(node, id -> new RepairMessage.Recover(id, step))))
+                .toList();
+        return send(knowledge, Participants.of(nodes, knowledge, onFailure), calls, next);
     }
 
     /** Asks each replica of a session for its state: see {@link Participants#states}. */
@@ -100,6 +115,7 @@ final class RepairRequests {
         return Behaviors.receive(Command.class)
                 .onMessage(RepairResponded.class, reply -> onResponse(reply, knowledge, participants, pending, next))
                 .onMessage(RingChanged.class, change -> onRingChanged(change.knowledge(), participants, pending, next))
+                .onMessageEquals(Operation.Force.INSTANCE, () -> steps.force(knowledge))
                 .onMessage(Cancel.class, cancel -> {
                     operation.actors().repairs().tell(Repairs.Abandon.INSTANCE);
                     return steps.fail(cancel.why());

@@ -31,8 +31,14 @@ sealed interface RemovalMessage extends WireMessage {
      * @param missing the data that the sender could not fetch; not counted in the wire size, because Cassandra does not
      *     send it
      * @param failure why the sender's streams failed, if they did; not counted either
+     * @param incomplete as in {@link Operation.Confirmed}; not counted either
      */
-    record ReplicationDone(NodeId dead, int generation, List<MissingData> missing, Optional<Operation.Failure> failure)
+    record ReplicationDone(
+            NodeId dead,
+            int generation,
+            List<MissingData> missing,
+            Optional<Operation.Failure> failure,
+            List<MissingData> incomplete)
             implements RemovalMessage {
         public ReplicationDone {
             missing = List.copyOf(missing);

@@ -261,8 +261,11 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                                 RemovalMessage.CHANNEL,
                                 new RemovalMessage.ReplicationAck(confirmation.dead(), confirmation.generation()));
                 operationFor(confirmation.dead(), confirmation.generation())
-                        .ifPresent(operation -> operation.tell(
-                                new Operation.Confirmed(from.peer(), confirmation.missing(), confirmation.failure())));
+                        .ifPresent(operation -> operation.tell(new Operation.Confirmed(
+                                from.peer(),
+                                confirmation.missing(),
+                                confirmation.failure(),
+                                confirmation.incomplete())));
             }
             case RemovalMessage.ReplicationFailed failure ->
                 cancelOperation(from, from.peer() + " could not restore replicas: " + failure.reason());

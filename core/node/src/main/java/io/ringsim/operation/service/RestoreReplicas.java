@@ -72,6 +72,9 @@ final class RestoreReplicas {
     /** Why the stream plan has failed, if it has. */
     private Optional<Failure> failure = Optional.empty();
 
+    /** The ranges that this node has recorded as incomplete, because their sources lack data. */
+    private List<MissingData> incomplete = List.of();
+
     private RestoreReplicas(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         this.context = context;
         this.timers = timers;
@@ -98,7 +101,9 @@ final class RestoreReplicas {
             return confirm(knowledge, missing);
         }
         var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
-        setup.streamer().tell(new RangeStreamer.Stream(setup.plan(), "Restore replica count", gained, events));
+        setup.streamer()
+                .tell(new RangeStreamer.Stream(setup.plan(), "Restore replica count", gained, events)
+                        .withAcceptsIncomplete(true));
         return streaming(knowledge, gained, missing);
     }
 
@@ -155,6 +160,7 @@ final class RestoreReplicas {
                     failure = finished.succeeded()
                             ? Optional.empty()
                             : Optional.of(Failures.ofSessions(finished.sessions()));
+                    incomplete = finished.missing();
                     return confirm(knowledge, withFailedTransfers(missing, gained, finished));
                 })
                 .onAnyMessage(early -> Behaviors.same())
@@ -190,7 +196,8 @@ final class RestoreReplicas {
                         setup.node(),
                         setup.coordinator(),
                         RemovalMessage.CHANNEL,
-                        new RemovalMessage.ReplicationDone(setup.dead(), setup.generation(), missing, failure));
+                        new RemovalMessage.ReplicationDone(
+                                setup.dead(), setup.generation(), missing, failure, incomplete));
         timers.startSingleTimer(AckTimedOut.INSTANCE, ACK_TIMEOUT);
         return confirming(knowledge, missing);
     }

@@ -107,6 +107,11 @@ public final class Steps {
         forcedStep = next;
     }
 
+    /** Runs the step that {@link #onForce} has set. */
+    public Behavior<Command> force(RingKnowledge knowledge) {
+        return forcedStep.apply(knowledge);
+    }
+
     /** Replaces the progress from which a later operation may resume the logged change. */
     public void setProgress(ChangeProgress latest) {
         progress = Optional.of(latest);

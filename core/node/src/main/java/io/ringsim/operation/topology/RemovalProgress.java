@@ -19,12 +19,14 @@ import java.util.function.Predicate;
  * @param unconfirmed the replicas that have not confirmed, each with the data that it may lack
  * @param missing the data that the other replicas are known to lack
  * @param failure the first reason that a replica has given for its missing data
+ * @param incomplete the ranges that replicas have fetched and recorded as incomplete, because their sources lack data
  */
 public record RemovalProgress(
         PlannedChange change,
         SortedMap<NodeId, List<MissingData>> unconfirmed,
         List<MissingData> missing,
-        Optional<Operation.Failure> failure) {
+        Optional<Operation.Failure> failure,
+        List<MissingData> incomplete) {
     public RemovalProgress {
         var copy = new TreeMap<>(unconfirmed);
         copy.replaceAll((replica, data) -> List.copyOf(data));
@@ -46,7 +48,7 @@ public record RemovalProgress(
         for (var data : movement.missing()) {
             unconfirmed.getOrDefault(data.replica(), missing).add(data);
         }
-        return new RemovalProgress(change, unconfirmed, missing, Optional.empty());
+        return new RemovalProgress(change, unconfirmed, missing, Optional.empty(), List.of());
     }
 
     RemovalProgress withConfirmation(Operation.Confirmed confirmed) {
@@ -54,7 +56,9 @@ public record RemovalProgress(
         rest.remove(confirmed.peer());
         var allMissing = new ArrayList<>(missing);
         allMissing.addAll(confirmed.missing());
-        return new RemovalProgress(change, rest, allMissing, failure.or(confirmed::failure));
+        var allIncomplete = new ArrayList<>(incomplete);
+        allIncomplete.addAll(confirmed.incomplete());
+        return new RemovalProgress(change, rest, allMissing, failure.or(confirmed::failure), allIncomplete);
     }
 
     /** Returns the progress if some replicas will not confirm, so that they lack all that they were to fetch. */
@@ -62,13 +66,14 @@ public record RemovalProgress(
         var rest = new TreeMap<>(unconfirmed);
         var allMissing = new ArrayList<>(missing);
         replicas.forEach(replica -> allMissing.addAll(rest.remove(replica)));
-        return new RemovalProgress(change, rest, allMissing, failure);
+        return new RemovalProgress(change, rest, allMissing, failure, incomplete);
     }
 
     /** Returns the data that is missing if the removal completes without further confirmations. */
     public List<MissingData> missingIfCompletedNow(RingKnowledge knowledge) {
         var allMissing = new ArrayList<>(missing);
         unconfirmed.values().forEach(allMissing::addAll);
+        allMissing.addAll(incomplete);
         return change.withUnplanned(allMissing, knowledge);
     }
 

@@ -131,11 +131,10 @@ class DeadNodesTest {
     @Test
     void aRemovalThatWaitsForAnotherFailsWithIt() {
         var text = RING + """
-            model: { max_streaming_retries: 0 }
+            model: { streaming_socket_timeout: 1m }
             timeline:
               - { at: 0s, fault: crash, node: n3 }
-              - { at: 1s, fault: corrupt-file, node: n2, files: 100 }
-              - { at: 1s, fault: corrupt-file, node: n4, files: 100 }
+              - { at: 1s, fault: loss, message: CREDIT }
               - { at: 1m, do: remove, node: n3, by: n1 }
               - { at: 1m, do: remove, node: n3, by: n6 }
             """;
