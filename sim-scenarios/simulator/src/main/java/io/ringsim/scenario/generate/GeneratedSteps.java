@@ -59,6 +59,12 @@ final class GeneratedSteps {
                 .anyMatch(step -> step.action() instanceof OperatorAction.Replace replace && replace.isSameNode());
     }
 
+    boolean hasDecommission() {
+        return steps.stream()
+                .anyMatch(step -> step.action() instanceof OperatorAction action
+                        && OperatorAction.matches(step, OperationKind.DECOMMISSION, action.node()));
+    }
+
     boolean hasTopologyChange() {
         return steps.stream()
                 .anyMatch(step -> step.action() instanceof OperatorAction action && action.changesTopology());

@@ -79,6 +79,9 @@ public final class OperationGenerator {
     /** The probability of an operator's shortcut: a join without a bootstrap, or a forced removal. */
     private static final double SHORTCUT_PROBABILITY = 0.1;
 
+    /** The probability that a run drops a datacenter, or has a factor above the number of nodes, if its ring allows that. */
+    private static final double DRASTIC_ALTER_PROBABILITY = 0.2;
+
     /** The operations on a dead node. */
     private static final List<OperationKind> EVICTIONS = List.of(REPLACE, REMOVE, ASSASSINATE);
 
@@ -128,7 +131,46 @@ public final class OperationGenerator {
                 addMaintenance(kind);
             }
         }
+        if (kinds.contains(ALTER) && streamsToNewReplicas() && !usesWholeHosts()) {
+            maybeAddDrasticAlter(random.fork("drastic alter"));
+        }
         return steps.toList();
+    }
+
+    /**
+     * Sometimes drops a datacenter from a keyspace, or raises its factor above the number of nodes. The other changes of the
+     * run then add replicas to ranges, or remove replicas without a successor.
+     */
+    private void maybeAddDrasticAlter(Randomness choices) {
+        if (scenario.keyspaces().isEmpty() || !choices.withProbability(DRASTIC_ALTER_PROBABILITY)) {
+            return;
+        }
+        var keyspace = choices.pick(scenario.keyspaces());
+        var options = keyspace.replication().options();
+        var member = choices.pick(ring.members());
+        var datacenter = member.location().datacenter();
+        boolean isPerDatacenter = options.containsKey(datacenter);
+        boolean drops = isPerDatacenter && ring.hasRedundantReplicasOutside(datacenter) && choices.nextBoolean();
+        // A decommission would be refused for ever if it left fewer nodes than the factor.
+        boolean mayRaise =
+                (isPerDatacenter || options.containsKey(REPLICATION_FACTOR_OPTION)) && !steps.hasDecommission();
+        if (drops || mayRaise) {
+            long nodeCount = scenario.ring().nodes().stream()
+                    .filter(node ->
+                            !isPerDatacenter || node.location().datacenter().equals(datacenter))
+                    .count();
+            var factor = Long.toString(drops ? 0 : nodeCount + 1);
+            steps.addRetried(
+                    RandomChoices.pickTime(settings.from(), settings.until(), choices),
+                    alter(member.node(), keyspace, datacenter, factor));
+        }
+    }
+
+    private OperatorAction alter(NodeId node, KeyspaceSpec keyspace, String datacenter, String factor) {
+        return keyspace.replication().options().containsKey(datacenter)
+                ? steps.request(
+                        ALTER, node, "keyspace", keyspace.name(), REPLICATION_FACTOR_OPTION, factor, "dc", datacenter)
+                : steps.request(ALTER, node, "keyspace", keyspace.name(), REPLICATION_FACTOR_OPTION, factor);
     }
 
     /** Tries the kinds in order, until one of them adds a step. */
@@ -289,11 +331,7 @@ public final class OperationGenerator {
 
         options.put(option, factor);
         ring.addReplication(new KeyspaceSpec.Replication(keyspace.replication().className(), options));
-        var action = hasFactorPerDatacenter
-                ? steps.request(
-                        ALTER, node, "keyspace", keyspace.name(), REPLICATION_FACTOR_OPTION, factor, "dc", datacenter)
-                : steps.request(ALTER, node, "keyspace", keyspace.name(), REPLICATION_FACTOR_OPTION, factor);
-        steps.addRetried(at, action);
+        steps.addRetried(at, alter(node, keyspace, datacenter, factor));
     }
 
     private String randomToken() {

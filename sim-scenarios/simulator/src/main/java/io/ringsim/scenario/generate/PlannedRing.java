@@ -125,6 +125,14 @@ final class PlannedRing {
         return replications.stream().allMatch(replication -> replication.replicationFactor() > 1);
     }
 
+    /** Returns whether every row always has replicas on two hosts of other datacenters, if the factors are per datacenter. */
+    boolean hasRedundantReplicasOutside(String datacenter) {
+        return replications.stream()
+                .filter(replication -> replication.options().containsKey(datacenter))
+                .allMatch(replication ->
+                        replication.replicationFactor() - replication.replicationFactor(datacenter) > nodesPerHost());
+    }
+
     /** Returns whether one host may have all replicas of a range, so that its replacement would have no source. */
     boolean mayHaveAllReplicasOnOneHost() {
         return replications.stream()
