@@ -29,8 +29,8 @@ final class RequestJudge {
     private final MessageDelays delays;
     private final MessageDelays metadataDelays;
 
-    /** The window of a group commit, or 0 under any other sync mode. */
-    private final long syncDelayNanos;
+    /** The time for which the settings hold each write back: its append delay, and the window of a group commit. */
+    private final long writeDelayNanos;
 
     RequestJudge(RingInspector ring, RingSettings settings, Assessor assessor, Speculations speculations) {
         this.ring = ring;
@@ -39,9 +39,9 @@ final class RequestJudge {
         this.delays = new MessageDelays(StorageMessage.class, () -> ring.now().toNanos());
         this.metadataDelays =
                 new MessageDelays(MetadataMessage.class, () -> ring.now().toNanos());
-        this.syncDelayNanos = settings.engine().sync() instanceof SyncMode.Group group
-                ? group.window().toNanos()
-                : 0;
+        var window = settings.engine().sync() instanceof SyncMode.Group group ? group.window() : Duration.ZERO;
+        this.writeDelayNanos =
+                window.plus(settings.engine().commitLog().appendDelay()).toNanos();
     }
 
     /** Returns the observers that measure message delays, which must be subscribed to the network. */
@@ -130,7 +130,7 @@ final class RequestJudge {
 
     /**
      * Returns whether the measured delays of a replica's link and disk can add up to the given time. The disk time
-     * counts twice, because the phases of a request can wait for different disks. The delay of a group commit counts
+     * counts twice, because the phases of a request can wait for different disks. The delay of a write counts
      * half per hop, because it occurs once per round trip.
      */
     boolean isSlow(SentRequest sent, NodeId coordinator, NodeId replica, Duration time) {
@@ -144,7 +144,7 @@ final class RequestJudge {
                 delays.longestDelayNanos(coordinator, replica, sent.began().toNanos());
         long fetchNanos = fetchNanos(sent, coordinator, replica);
         long diskNanos = ring.node(replica).busyNanos() - sent.diskBusyNanos().getOrDefault(replica, 0L);
-        return hops * (linkNanos + syncDelayNanos / 2.0) + 2.0 * diskNanos + fetchNanos >= time.toNanos();
+        return hops * (linkNanos + writeDelayNanos / 2.0) + 2.0 * diskNanos + fetchNanos >= time.toNanos();
     }
 
     /**
