@@ -23,6 +23,7 @@ import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.RingHandover;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -479,14 +480,10 @@ public record Reconciler(
      * may still return with its disk.
      */
     private boolean needsDiskOf(NodeId dead) {
-        Predicate<NodeId> keepsWrites = node -> !isUp(node) && !hasHandedOver(node);
-        for (var range : rangesOf(dead)) {
-            if (range.hasQuorum(keepsWrites)
-                    && !range.nodes().stream().filter(keepsWrites).allMatch(this::isLost)) {
-                return true;
-            }
-        }
-        return false;
+        Predicate<NodeId> isWithinReach = node -> isUp(node) || hasHandedOver(node);
+        var handover =
+                new RingHandover(state.ring(), state.ring(), state.keyspaces(), Optional.of(dead), isWithinReach);
+        return !handover.absentSources().stream().allMatch(this::isLost);
     }
 
     /**
