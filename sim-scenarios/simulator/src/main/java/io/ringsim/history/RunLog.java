@@ -5,6 +5,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.process.NodeInspector;
@@ -41,6 +42,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The central log of a run. It turns the events of nodes, steps and clients into {@link RunEvent}s, and forwards those
@@ -474,9 +476,21 @@ public final class RunLog implements RingObserver {
 
     /** Returns whether the event completes the replacement or removal of a dead node. */
     public static boolean hasRestoredDeadNode(Node.Event event) {
+        return completes(event, request -> request.deadNode().isPresent());
+    }
+
+    /** Returns whether the event completes an operation that streams ranges to their new replicas. */
+    public static boolean hasHandedOverRanges(Node.Event event) {
+        return completes(
+                event,
+                request -> request.kind().has(Effect.STREAMS_GAINED_RANGES)
+                        || request.kind().has(Effect.REASSIGNS_RANGES));
+    }
+
+    private static boolean completes(Node.Event event, Predicate<Request> test) {
         return event instanceof Node.OperationProgressed progress
                 && progress.event() instanceof Operation.Ended ended
                 && ended.outcome() instanceof Operation.Completed
-                && progress.request().deadNode().isPresent();
+                && test.test(progress.request());
     }
 }

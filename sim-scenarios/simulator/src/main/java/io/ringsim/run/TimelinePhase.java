@@ -59,6 +59,8 @@ final class TimelinePhase {
     /** Whether the data of a dead node has been restored since the last check of the quorums. */
     private boolean mustCheckQuorums;
 
+    private boolean mustCheckHandover;
+
     TimelinePhase(RunParts parts, RunLimits limits) {
         this.parts = parts;
         this.ring = parts.ring;
@@ -68,6 +70,9 @@ final class TimelinePhase {
         this.limits = limits;
         ring.listen((now, event) -> mustCheckDisks |= parts.log.endsRestartOrRepair(event));
         ring.listen((now, event) -> mustCheckQuorums |= RunLog.hasRestoredDeadNode(event));
+        if (ring.settings().operations().quorumSources()) {
+            ring.listen((now, event) -> mustCheckHandover |= RunLog.hasHandedOverRanges(event));
+        }
         parts.scenario().workloads().forEach(this::extendForWorkload);
     }
 
@@ -224,6 +229,10 @@ final class TimelinePhase {
         if (mustCheckQuorums) {
             mustCheckQuorums = false;
             parts.clients.checkQuorums();
+        }
+        if (mustCheckHandover) {
+            mustCheckHandover = false;
+            parts.clients.checkHandover();
         }
         parts.clients.reportAnomalies();
         if (mustCheckDisks) {

@@ -69,6 +69,11 @@ public final class ClientChecks {
         workloads.forEach(WorkloadChecks::checkQuorums);
     }
 
+    /** Checks that a change has kept the writes of a quorum on a majority, in the {@link #smallRunningWorkloads}. */
+    public void checkHandover() {
+        smallRunningWorkloads().forEach(WorkloadChecks::checkHandover);
+    }
+
     /**
      * Reports the workloads' lost writes that {@link #reportResponses} has left out, together with the given ones.
      *

@@ -23,6 +23,12 @@ record ReplicaDisks(RingInspector ring, RingHistory rings) {
         return disk(replica).readContents(partition).filter(test).isPresent();
     }
 
+    /** Returns whether a replica would answer a read with a copy that fails the test. */
+    boolean servesWithout(NodeId replica, PartitionId partition, Predicate<Partition> test) {
+        return ring.node(replica).isServing()
+                && disk(replica).readServedCopy(partition).filter(test.negate()).isPresent();
+    }
+
     /** Returns the merged copies of all replicas, running or not. */
     Partition mergeCopies(PartitionId partition) {
         var merged = Partition.empty(partition.key());

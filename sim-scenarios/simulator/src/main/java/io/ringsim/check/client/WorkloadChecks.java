@@ -8,7 +8,6 @@ import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ProtocolRules;
 import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.check.exemption.ReplicaOverlap;
-import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
@@ -63,6 +62,7 @@ public final class WorkloadChecks implements AttemptObserver {
     private final ReadRules rules;
     private final ReplicaDisks replicas;
     private final RegisterWrites writes;
+    private final QuorumCopies quorums;
     private final ConsistencyChecker registers;
     private final Map<ReplicationStrategy, ConsistencyLevelCheck> levelChecks = new HashMap<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
@@ -89,6 +89,7 @@ public final class WorkloadChecks implements AttemptObserver {
         this.rules = new ReadRules(history);
         this.replicas = new ReplicaDisks(ring, history.rings());
         this.writes = new RegisterWrites(table, clients.workload().clients());
+        this.quorums = new QuorumCopies(history, rules, replicas, writes);
         Supplier<ReplicaOverlap> overlap = () -> new ReplicaOverlap(List.of(replication()), initialRing);
         var names = table.keys().stream().map(DataLocation::nameOf).toList();
         this.registers = new ConsistencyChecker(names, overlap, new RegisterLosses());
@@ -296,47 +297,21 @@ public final class WorkloadChecks implements AttemptObserver {
         return lost;
     }
 
-    /**
-     * Records an anomaly for each key whose last write was on a quorum until a node died, and is now on fewer replicas.
-     * The disks are inspected because a read misses such a write only sometimes. Only cases that a rule excuses are
-     * recorded here; any other case fails the run when a read misses the write.
-     */
+    /** Records the last writes that a dead node has left on a minority, as a rule allows. */
     void checkQuorums() {
-        lastWrites().forEach(this::checkQuorum);
+        lastWrites().forEach(attempt -> addLostQuorum(attempt, quorums.findExcusedLoss(attempt)));
     }
 
-    private void checkQuorum(Attempt attempt) {
-        var level = attempt.request().level();
-        var version = ((Write) attempt.request()).version();
-        var write = writes.asVisibleWrite(version, attempt);
-        boolean isLocal = level == ConsistencyLevel.LOCAL_QUORUM;
-        if (!isLocal && !write.isOnQuorum()) {
-            return;
-        }
-        var reader = isLocal ? Register.reachOf(attempt) : ReplicaOverlap.Reach.QUORUM;
-        var exemption = rules.excuseMiss(write, reader, Duration.ZERO, ring.now(), ring.now());
-        if (exemption.isEmpty() || !replicas.anyHas(write.partition(), write.isIn())) {
-            return;
-        }
+    /** Fails the run if a change that must keep the writes of a quorum on a majority has not done so. */
+    void checkHandover() {
+        liveAttempts().forEach(attempt -> addLostQuorum(attempt, quorums.findUnexcusedLoss(attempt)));
+    }
 
-        var readable = history.rings().replicas(write.partition()).stream()
-                .filter(node ->
-                        !isLocal || ring.node(node).location().datacenter().equals(attempt.datacenter()))
-                .toList();
-        var holders = readable.stream()
-                .filter(node -> replicas.has(node, write.partition(), write.isIn()))
-                .toList();
-        boolean overlapsEveryQuorum = 2 * holders.size() >= readable.size();
-        if (overlapsEveryQuorum || versionsWithoutQuorum.contains(version)) {
-            return;
+    private void addLostQuorum(Attempt attempt, Optional<Anomaly> loss) {
+        var write = (Write) attempt.request();
+        if (loss.isPresent() && versionsWithoutQuorum.add(write.version())) {
+            addAnomaly(writes.partition(write.key()), loss.get(), Optional.of(attempt));
         }
-
-        versionsWithoutQuorum.add(version);
-        var message = "of " + readable + ", only " + holders + " had " + version + " of key "
-                + DataLocation.nameOf(write.partition().key()) + " at " + Amounts.timestamp(ring.now())
-                + ", which " + attempt.replicas() + " acknowledged at " + level;
-        var violation = Violation.of(ViolationKind.QUORUM_LOST, message, holders);
-        addAnomaly(write.partition(), new Anomaly(violation, exemption, /* isLoss= */ false), Optional.of(attempt));
     }
 
     /** Returns the last acknowledged write of each key. */
@@ -353,9 +328,14 @@ public final class WorkloadChecks implements AttemptObserver {
 
     /** Returns the last acknowledged write of each key, unless a deletion may have followed or its replicas are unknown. */
     public List<AcknowledgedWrite> liveWrites() {
+        return liveAttempts().stream()
+                .map(attempt -> writes.asVisibleWrite(((Write) attempt.request()).version(), attempt))
+                .toList();
+    }
+
+    private List<Attempt> liveAttempts() {
         return lastWrites().stream()
                 .filter(attempt -> writes.isSingleWrite(attempt) && !registers.mayBeDeleted(attempt))
-                .map(attempt -> writes.asVisibleWrite(((Write) attempt.request()).version(), attempt))
                 .toList();
     }
 
