@@ -144,14 +144,18 @@ class DiskFailureReportingTest {
             damage(hosts.disk(1, NODE), "data/shop/orders");
             hosts.start(1);
             assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
-            assertThat(writes.missing(1)).isEmpty();
+            assertThat(writes.unreadAtFirstAttempt(1)).isEmpty();
 
             assertThat(problem(hosts)).contains("table shop.orders lacks data");
             assertThat(StatusPage.STATUS.text(hosts.ring(1).orElseThrow())).contains("shop.orders lacks data");
             assertThat(Scraped.of(hosts, 1, new RequestMetrics()).value("ringsim_tables_incomplete{node=\"host1-1\"}"))
                     .isEqualTo(1);
 
-            hosts.runFor(MINUTES);
+            for (int round = 0; round < 18; round++) { // before, during and after the repair
+                assertThat(writes.write(1, 1 + round % 3)).isEqualTo(1);
+                assertThat(writes.unreadAtFirstAttempt(1 + round % 3)).isEmpty();
+                hosts.runFor(Duration.ofSeconds(15));
+            }
 
             assertThat(problem(hosts)).isEmpty();
             assertThat(reported("of the corrupt SSTable")).hasSize(1);

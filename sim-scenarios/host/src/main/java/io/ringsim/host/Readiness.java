@@ -151,7 +151,7 @@ public final class Readiness {
         var store = stores.get(node);
         boolean rejectsRequests = store != null
                 && (StoreProblems.rejectsWrites(store)
-                        || table.filter(store.quarantined()::containsKey).isPresent());
+                        || table.map(id -> store.quarantined().get(id)).isPresent());
         return isUp.test(node) && !rejectsRequests;
     }
 

@@ -187,7 +187,7 @@ public final class RepairSteps {
             var exchanges = compareTrees(session, replicas);
             return request.options().isPreview()
                     ? next.apply(later)
-                    : sync(later, session, only, replicas, exchanges, afterSync);
+                    : sync(later, only, replicas, exchanges, afterSync);
         };
         var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
         Steps.Next validation = later -> validate(
@@ -308,7 +308,6 @@ public final class RepairSteps {
      */
     private Behavior<Command> sync(
             RingKnowledge knowledge,
-            RepairSession session,
             List<TableId> only,
             Participants replicas,
             List<List<Transfer>> exchanges,
