@@ -35,8 +35,10 @@ public sealed interface Recovery {
      *
      * @param beforeSeconds the time before which every write has reached all replicas, in seconds since the epoch. No
      *     tombstone that the repair has released deletes a later write
+     * @param endSeconds the end of the repair. A write that was created from then on is no deleted row, whatever its
+     *     timestamp. An earlier one may be: a read repair can copy a row until its tombstone has reached all replicas
      */
-    record Repaired(TokenRange range, long beforeSeconds) {}
+    record Repaired(TokenRange range, long beforeSeconds, long endSeconds) {}
 
     /** Verifies all SSTables of a keyspace and of the Paxos state, and salvages the corrupt ones, like {@code nodetool scrub}. */
     record Scrub(String keyspace) implements Recovery {}

@@ -145,8 +145,30 @@ class CompleteReplicasTest {
                   - { at: 1s, fault: lose-disk, node: n3 }
                   - { at: 2s, fault: bit-rot, node: n1 }
                   - { at: 25s, do: replace, dead: n3, force: true }
-                  - { after: previous, do: repair, node: n1, retry: 5s }
+                  - { after: previous, do: repair, node: n1, force: true, retry: 5s }
                 expect: [{ operation: replace n3, outcome: incomplete }, { operation: repair n1, outcome: completed }]
+                """);
+
+        assertThat(run.reason()).isEmpty();
+    }
+
+    /** After a repair, only n1 gets a write with an old timestamp, in an intact file. An older file of its key is damaged. */
+    @Test
+    void aFillKeepsAWriteWithAnOldTimestampThatFollowedTheLastRepair() {
+        var run = run("""
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 2 } } }
+                keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 5, row: 10B } } } }
+                model: { max_hint_window: 0s }
+                timeline:
+                  - { at: 1s, do: cql, node: n1, consistency: ALL, statement: "INSERT INTO shop.t (key, column1, value) VALUES (0x01, 0x01, 0x01)" }
+                  - { at: 2s, do: repair, node: n1 }
+                  - { at: 5s, fault: bit-rot, node: n1, files: 100 }
+                  - { at: 5s, fault: kill, node: [n2, n3], restart_after: 30s }
+                  - { at: 30s, do: cql, node: n1, consistency: ONE, statement: "INSERT INTO shop.t (key, column1, value) VALUES (0x01, 0x02, 0x02) USING TIMESTAMP 1" }
+                  - { after: previous, do: flush, node: n1 }
+                  - { at: 60s, do: repair, node: n1, retry: 5s }
+                  - { after: previous, do: cql, node: n2, consistency: ALL, statement: "SELECT column1 FROM shop.t WHERE key = 0x01", expect: { count: 2 } }
                 """);
 
         assertThat(run.reason()).isEmpty();

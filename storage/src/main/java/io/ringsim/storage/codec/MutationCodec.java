@@ -21,7 +21,7 @@ import java.util.ArrayList;
  * Serializes mutations. The token is not stored, because the partitioner recomputes it from the key.
  *
  * <pre>
- * mutation    bytes key, varint updates, updates
+ * mutation    bytes key, varint updates, updates, [varint creation time, since format 3 and unless it is undated]
  * update      bytes keyspace, bytes table, byte flags, [varint created, varint truncations, varint tag], [deletion],
  *             [row static], varint rows, rows,
  *             varint tombstones, range tombstones as pairs of markers
@@ -46,7 +46,11 @@ public final class MutationCodec {
                     + textSize(update.table().table());
             size += size(update.table().incarnation()) + size(update.partition());
         }
-        return size;
+        return isDated(mutation) ? size + Varint.size(mutation.createdAtSeconds()) : size;
+    }
+
+    private static boolean isDated(Mutation mutation) {
+        return mutation.createdAtSeconds() > Mutation.UNDATED;
     }
 
     private static int size(TableId.Incarnation incarnation) {
@@ -81,6 +85,9 @@ public final class MutationCodec {
             writeText(update.table().table(), to);
             write(update.table(), update.partition(), to);
         }
+        if (isDated(mutation)) {
+            Varint.put(to, mutation.createdAtSeconds());
+        }
     }
 
     private static void write(TableId table, Partition partition, ByteBuffer to) {
@@ -109,6 +116,7 @@ public final class MutationCodec {
         }
     }
 
+    /** Reads a mutation that ends at the buffer's limit. */
     public static Mutation read(ByteBuffer from, Partitioner partitioner) throws MalformedException {
         try {
             var key = Key.of(partitioner, Varint.getBytes(from));
@@ -117,7 +125,7 @@ public final class MutationCodec {
             for (int i = 0; i < count; i++) {
                 updates.add(readUpdate(key, from));
             }
-            return new Mutation(key, updates);
+            return new Mutation(key, updates, from.hasRemaining() ? Varint.get(from) : Mutation.UNDATED);
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException("invalid mutation: " + invalid.getMessage(), invalid);
         }

@@ -44,9 +44,7 @@ final class ReplayedWrites {
         }
         if (!unflushed.isEmpty()) {
             replayed++;
-            handler.replay(
-                    unflushed.size() == mutation.updates().size() ? mutation : new Mutation(mutation.key(), unflushed),
-                    position);
+            handler.replay(new Mutation(mutation.key(), unflushed, mutation.createdAtSeconds()), position);
         }
     }
 

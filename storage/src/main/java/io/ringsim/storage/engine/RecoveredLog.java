@@ -120,7 +120,7 @@ final class RecoveredLog implements CommitLogAccess {
             if (store == null || skipped.contains(store)) {
                 continue;
             }
-            store.apply(update.partition(), position);
+            store.apply(update.partition(), mutation.createdAtSeconds(), position);
             if (!isFull && store.memtableBytes() >= settings.memtables().bytes()) {
                 runToleratingFullDisk(disk, store::flushNow);
             }

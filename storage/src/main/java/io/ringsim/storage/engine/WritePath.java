@@ -125,7 +125,7 @@ final class WritePath {
                     tracing.step("Adding to " + update.table().table() + " memtable");
                 }
                 var table = tables.get(update.table());
-                table.apply(update.partition(), position);
+                table.apply(update.partition(), mutation.createdAtSeconds(), position);
                 table.observer().onLogged(update.partition(), position);
             }
         } catch (IOException failure) {

@@ -46,6 +46,7 @@ public final class Memtable {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong operations = new AtomicLong();
     private final AtomicLong minTimestamp = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong oldestWriteSeconds = new AtomicLong(Long.MAX_VALUE);
     private final ConcurrentSkipListSet<IndexedKey> indexedKeys = new ConcurrentSkipListSet<>(IndexedKey.ORDER);
     /** The commit log segments that have a write of this memtable. */
     private final Set<Long> segments = new ConcurrentSkipListSet<>();
@@ -87,6 +88,18 @@ public final class Memtable {
         Assertion.MEMTABLE_TAKES_LATER_WRITES.require(
                 position.isAfter(from), "a memtable of %s starts at %s, and got %s", table.id(), from, position);
         segments.add(position.segment());
+    }
+
+    /** Records the creation time of a write that this memtable is about to take, in seconds since the epoch. */
+    public void recordCreationTime(long seconds) {
+        if (seconds < oldestWriteSeconds.get()) {
+            oldestWriteSeconds.accumulateAndGet(Math.max(0, seconds), Math::min);
+        }
+    }
+
+    /** Returns the earliest creation time of a write, or 0 if one was undated. */
+    public long oldestWriteSeconds() {
+        return oldestWriteSeconds.get();
     }
 
     public boolean hasWriteFrom(long segment) {

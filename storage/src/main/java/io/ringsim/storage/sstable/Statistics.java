@@ -30,7 +30,7 @@ import java.util.Optional;
  *             end lowest, end highest, varint flags,
  *             varint length of the uncompressed data, varint length of Data.db,
  *             varint segment and varint offset of the first commit log position, the same for the last position,
- *             varint level, varint repaired at (milliseconds since the epoch; 0 if unrepaired),
+ *             varint level, varint oldest write (seconds since the epoch; 0 if unknown),
  *             varint deletion times, for each: long time, varint count,
  *             varint components, for each: byte component, varint size, varint checksum
  *   flags     1 has partition deletions, 2 the counts are estimates and the minima and maxima are only bounds
@@ -159,8 +159,8 @@ record Statistics(
         var logStart = new SSTableOrigin.LogBound(Varint.get(from), Varint.get(from));
         var logEnd = new SSTableOrigin.LogBound(Varint.get(from), Varint.get(from));
         int level = Varint.getInt(from, Integer.MAX_VALUE);
-        long repairedAt = Varint.get(from);
-        return new SSTableOrigin(logStart, logEnd, level, repairedAt);
+        long oldestWriteSeconds = Varint.get(from);
+        return new SSTableOrigin(logStart, logEnd, level, oldestWriteSeconds);
     }
 
     private static EnumMap<Component, Part> readParts(ByteBuffer from) throws MalformedException {
@@ -219,7 +219,7 @@ record Statistics(
         Varint.put(to, origin.to().segment());
         Varint.put(to, origin.to().offset());
         Varint.put(to, origin.level());
-        Varint.put(to, origin.repairedAt());
+        Varint.put(to, origin.oldestWriteSeconds());
         content.deletionTimes().write(to);
     }
 

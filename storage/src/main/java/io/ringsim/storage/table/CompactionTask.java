@@ -255,8 +255,11 @@ final class CompactionTask implements Closeable {
                 .mapToInt(input -> input.stats().origin().level())
                 .max()
                 .orElse(0);
-        var origin =
-                new SSTableOrigin(SSTableOrigin.LogBound.NONE, SSTableOrigin.LogBound.NONE, level, /* repairedAt= */ 0);
+        long oldestWriteSeconds = inputs.stream()
+                .mapToLong(input -> input.stats().origin().oldestWriteSeconds())
+                .min()
+                .orElse(0);
+        var origin = SSTableOrigin.rewritten(level, oldestWriteSeconds);
         var outputs = new ArrayList<>(oldCopyCompaction.finish().stream().toList());
         try {
             if (hasOutput) {

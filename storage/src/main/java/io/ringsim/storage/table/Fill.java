@@ -95,12 +95,25 @@ public final class Fill {
                 }
             }
             try (var writer = store.newSSTable(expectedPartitions)) {
+                var later = laterWrites(snapshot.sstables(), ranges, repaired);
+                var nextLater = later.hasNext() ? later.next() : null;
                 for (var partitions = new MergedPartitions(store.table(), scanners); partitions.hasNext(); ) {
-                    writer.append(recentWrites(partitions.next(), repaired));
+                    var partition = recentWrites(partitions.next(), repaired);
+                    if (nextLater != null && nextLater.key().equals(partition.key())) {
+                        writer.append(UnfilteredRows.merge(List.of(partition, nextLater), store.table()));
+                        nextLater = later.hasNext() ? later.next() : null;
+                    } else {
+                        writer.append(partition);
+                    }
                 }
+                // The copy counts as later than these repairs, so that a repeated fill keeps all of it.
+                long lastEnd = repaired.stream()
+                        .mapToLong(Recovery.Repaired::endSeconds)
+                        .max()
+                        .orElseThrow();
                 var recent = writer.partitions() == 0
                         ? List.<SSTableReader>of()
-                        : List.of(writer.finish(SSTableOrigin.NONE));
+                        : List.of(writer.finish(SSTableOrigin.rewritten(/* level= */ 0, lastEnd)));
                 store.publish(List.of(), recent, () -> store.tracker().setAsideExcept(ranges, recent));
             }
         }
@@ -108,7 +121,26 @@ public final class Fill {
         return true;
     }
 
-    /** Returns a partition without the writes that its latest repair has brought to all replicas. */
+    /** Returns the partitions in the ranges of the SSTables whose writes were all created after the latest repair there. */
+    private MergedPartitions laterWrites(
+            List<SSTableReader> candidates, List<TokenRange> ranges, List<Recovery.Repaired> repaired)
+            throws IOException {
+        var scanners = new ArrayList<PartitionScanner>();
+        for (var sstable : candidates) {
+            var repairedSince = repaired.stream()
+                    .filter(repair ->
+                            repair.endSeconds() > sstable.stats().origin().oldestWriteSeconds())
+                    .map(Recovery.Repaired::range)
+                    .toList();
+            var parts = sstable.liveParts(TokenRange.difference(ranges, repairedSince));
+            if (!parts.isEmpty()) {
+                scanners.add(sstable.scan(parts));
+            }
+        }
+        return new MergedPartitions(store.table(), scanners);
+    }
+
+    /** Returns a partition without the writes that, by their timestamps, its latest repair has brought to all replicas. */
     private UnfilteredRows recentWrites(UnfilteredRows partition, List<Recovery.Repaired> repaired) {
         var key = partition.key();
         long bound = repaired.stream()

@@ -170,7 +170,10 @@ final class Flush {
 
     private static SSTableOrigin originOf(Memtable memtable) {
         return new SSTableOrigin(
-                toLogBound(memtable.from()), toLogBound(memtable.upTo()), /* level= */ 0, /* repairedAt= */ 0);
+                toLogBound(memtable.from()),
+                toLogBound(memtable.upTo()),
+                /* level= */ 0,
+                memtable.oldestWriteSeconds());
     }
 
     /** Returns the partition without the data that its own tombstones shadow. */

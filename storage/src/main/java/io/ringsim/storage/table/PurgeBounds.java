@@ -157,7 +157,7 @@ public final class PurgeBounds {
                     && ranges.stream()
                             .anyMatch(range -> !range.intersection(span).isEmpty())) {
                 long limit = Math.max(mark.seconds() - ageLimitSeconds(), times.oldestWriteSeconds());
-                repaired.add(new Recovery.Repaired(span, Math.min(limit, mark.seconds())));
+                repaired.add(new Recovery.Repaired(span, Math.min(limit, mark.seconds()), mark.endSeconds()));
             }
         }
         return repaired;
@@ -216,7 +216,7 @@ public final class PurgeBounds {
             return;
         }
         long now = store.nowSeconds();
-        var repair = new Mark(startSeconds, /* isRepair= */ true);
+        var repair = new Mark(startSeconds, /* isRepair= */ true, now);
         // Concurrent repairs end in any order. A mark in the future is from before the clock was set back.
         store.tracker().mark(ranges, old -> old.seconds() > startSeconds && old.seconds() <= now ? old : repair);
     }

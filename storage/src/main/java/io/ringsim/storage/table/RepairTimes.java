@@ -24,8 +24,13 @@ record RepairTimes(List<Span> spans, long oldestWriteSeconds) {
      *
      * @param isRepair whether a repair started then. Otherwise the node knows of no repair, and has been waiting for one
      *     since then: it created the table, or gained the range
+     * @param endSeconds the time at which the node recorded that repair
      */
-    record Mark(long seconds, boolean isRepair) {}
+    record Mark(long seconds, boolean isRepair, long endSeconds) {
+        Mark(long seconds, boolean isRepair) {
+            this(seconds, isRepair, seconds);
+        }
+    }
 
     /** The tokens after {@code left}, up to and including the {@code left} of the next span. */
     record Span(Token left, Mark mark) {}

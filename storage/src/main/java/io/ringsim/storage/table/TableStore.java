@@ -235,12 +235,14 @@ public final class TableStore {
      * Applies an update to the memtable and the indexes. The caller must be in a group of {@link TableContext#writes()}
      * that started before the write was logged.
      *
+     * @param createdAtSeconds the creation time of the write's mutation
      * @param position the write's position in the commit log
      */
-    public void apply(Partition update, CommitLogPosition position) throws IOException {
+    public void apply(Partition update, long createdAtSeconds, CommitLogPosition position) throws IOException {
         availability.checkNotDropped();
         var memtable = tracker.memtableFor(position);
         memtable.recordLogPosition(position);
+        memtable.recordCreationTime(createdAtSeconds);
         indexes.add(update, memtable);
         context.memory().allocate(memtable.put(update, observer));
         reads.rowCache().invalidate(update.key());

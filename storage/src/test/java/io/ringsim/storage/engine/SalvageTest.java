@@ -3,6 +3,7 @@ package io.ringsim.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.ring.Partitioner;
@@ -124,7 +125,7 @@ class SalvageTest extends TableWorld {
         write(2, 3, 5_000_000);
         flush();
         loseFirstSSTable();
-        var repaired = List.of(new Recovery.Repaired(RING, /* beforeSeconds= */ 5));
+        var repaired = List.of(new Recovery.Repaired(RING, /* beforeSeconds= */ 5, /* endSeconds= */ 9));
 
         beginFill(ALL, repaired);
         settled(then -> orders.cleanup(ALL, List.of(), () -> false, then));
@@ -136,11 +137,36 @@ class SalvageTest extends TableWorld {
         assertThat(read(2).rows()).hasSize(1);
     }
 
+    /** The write has an old timestamp. It is replayed from the commit log, compacted, and meets two attempts of a fill. */
+    @ParameterizedTest
+    @CsvSource({"-1, 0", "0, 1"})
+    void aFillKeepsAWriteThatWasCreatedAfterTheLastRepair(long secondsAfterRepair, int rowCount) throws IOException {
+        long end = orders.nowSeconds();
+        write(0, 10, 1);
+        flush();
+        loseFirstSSTable();
+        write(Mutation.of(ORDERS.id(), partition(1, 2)).datedAt(end + secondsAfterRepair));
+        restart();
+        flush();
+        settled(orders::compactAll);
+        write(2, 3, 2);
+        flush();
+        var repaired = List.of(new Recovery.Repaired(RING, /* beforeSeconds= */ 5, end));
+
+        beginFill(ALL, repaired);
+        restart();
+        beginFill(ALL, repaired);
+        endFill();
+
+        assertThat(read(1).rows()).hasSize(rowCount);
+        assertThat(read(2).rows()).isEmpty();
+    }
+
     @Test
     void aSecondRepairDoesNotSetAsideWhatTheFirstHasStreamed() throws IOException {
         writeTwoSSTables();
         loseFirstSSTable();
-        var repaired = List.of(new Recovery.Repaired(RING, /* beforeSeconds= */ 5));
+        var repaired = List.of(new Recovery.Repaired(RING, /* beforeSeconds= */ 5, /* endSeconds= */ 9));
         beginFill(ALL, repaired);
         write(0, 10, 1);
         flush();

@@ -94,7 +94,11 @@ abstract class TableWorld {
     }
 
     void write(TableId table, Partition partition) {
-        engine.apply(Mutation.of(table, partition), new PendingWrite() {
+        write(Mutation.of(table, partition));
+    }
+
+    void write(Mutation mutation) {
+        engine.apply(mutation, new PendingWrite() {
             @Override
             public void onAcknowledged() {}
 

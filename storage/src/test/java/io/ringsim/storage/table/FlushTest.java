@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Key;
+import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
@@ -154,7 +155,7 @@ class FlushTest {
     private void write(int number) throws IOException {
         var group = writes.start();
         try {
-            orders.apply(partition(number), log.append());
+            orders.apply(partition(number), Mutation.UNDATED, log.append());
         } finally {
             group.close();
         }
@@ -180,7 +181,7 @@ class FlushTest {
         askToFlush();
 
         io.flush();
-        orders.apply(partition(2), position);
+        orders.apply(partition(2), Mutation.UNDATED, position);
         underWay.close();
 
         assertThat(log.clean).containsExactly(1);
@@ -250,7 +251,7 @@ class FlushTest {
         write(1);
         orders.flushNow();
 
-        assertThatThrownBy(() -> orders.apply(partition(2), log.appendedPosition()))
+        assertThatThrownBy(() -> orders.apply(partition(2), Mutation.UNDATED, log.appendedPosition()))
                 .isInstanceOf(AssertionFailedException.class);
 
         write(3);
