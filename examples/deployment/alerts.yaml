@@ -106,7 +106,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.node }} lacks data of {{ $value }} tables until a repair."
-          description: Check the disk. Repair the node, which fills the lost ranges from the other replicas.
+          description: Check the disk. A repair fills the lost ranges from the other replicas. If too few are complete, restore the files, or accept the loss with ringsim admin repair --force.
 
       # Three times the default repair-interval.
       - alert: RingSimRepairOverdue

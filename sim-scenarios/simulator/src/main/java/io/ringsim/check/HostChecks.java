@@ -27,7 +27,7 @@ public final class HostChecks implements RingObserver {
         this.singleRing = new SingleRingCheck(ring, invariants);
         this.exits = new HostExitCheck(scenario, ring, log, invariants);
         this.disks = new HostDiskChecks(ring, invariants);
-        this.readiness = new HostReadinessCheck(scenario, ring, log, invariants);
+        this.readiness = new HostReadinessCheck(scenario, ring, invariants);
     }
 
     @Override

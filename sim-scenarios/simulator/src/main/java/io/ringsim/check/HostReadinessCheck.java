@@ -1,10 +1,8 @@
 package io.ringsim.check;
 
-import io.ringsim.history.RunLog;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.SimulatedHost;
-import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.Violation;
@@ -12,7 +10,7 @@ import io.ringsim.verdict.ViolationKind;
 import java.util.List;
 
 /** Checks that the host of every member reports that it is ready, once the ring has settled. */
-record HostReadinessCheck(Scenario scenario, RingInspector ring, RunLog log, InvariantChecks invariants) {
+record HostReadinessCheck(Scenario scenario, RingInspector ring, InvariantChecks invariants) {
 
     /**
      * Checks the hosts, each given by one of its nodes. Skips the check if a member is down or may have a fault.
@@ -25,8 +23,7 @@ record HostReadinessCheck(Scenario scenario, RingInspector ring, RunLog log, Inv
         var members = hosts.stream()
                 .filter(node -> node.ownsTokens() || !hasJoinStep(node))
                 .toList();
-        boolean hasFault = !isFaultFree || log.faults().anyMatch(fault -> fault.impact() == Impact.FILES);
-        if (hasFault || members.stream().anyMatch(this::isOutOfService)) {
+        if (!isFaultFree || members.stream().anyMatch(this::isOutOfService)) {
             invariants.skip(Check.HOSTS_ARE_READY, "a member is down or has a fault at the end");
             return;
         }

@@ -4,12 +4,16 @@ import static io.ringsim.client.ConsistencyLevel.ALL;
 import static io.ringsim.client.ConsistencyLevel.ONE;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -61,8 +65,11 @@ class DamagedReplicasTest {
     }
 
     private TableStore table(String node) {
-        var id =
-                disk(node).findTable(new TableId("shop", "notes")).orElseThrow().id();
+        return table(node, "notes");
+    }
+
+    private TableStore table(String node, String name) {
+        var id = disk(node).findTable(new TableId("shop", name)).orElseThrow().id();
         return disk(node).readTable(id, Optional::of).orElseThrow();
     }
 
@@ -236,5 +243,114 @@ class DamagedReplicasTest {
         assertThat(repair("n1").missing()).isEmpty();
 
         assertRows(10, 40, ALL);
+    }
+
+    /** Returns the ids below a limit whose reads fail. */
+    private List<Integer> rejectedIds(int limit, ConsistencyLevel level) {
+        return IntStream.range(0, limit)
+                .filter(id -> catchThrowable(() -> cql.select("SELECT id FROM shop.notes WHERE id = " + id, level, 10))
+                        != null)
+                .boxed()
+                .toList();
+    }
+
+    private void assertNeedsForce(String node) {
+        var outcome = cql.operate(node, Repair.of(node));
+        assertThat(outcome.cause()).isEqualTo(Operation.Cause.NO_HEALTHY_REPLICA);
+        assertThat(outcome.reason()).contains("shop.notes", "Restore the damaged or missing files", "with force");
+    }
+
+    @Test
+    void onlyTheKeysThatTwoReplicasHaveBothLostWaitForForce() throws IOException {
+        create(3, "");
+        for (int from : List.of(0, 10, 20)) {
+            insert(from, from + 10, ALL);
+            flush();
+        }
+        flip("n1", 0);
+        flip("n1", 1);
+        flip("n2", 1);
+        flip("n2", 2);
+
+        assertNeedsForce("n3");
+
+        assertThat(rejectedIds(40, ALL))
+                .isEqualTo(IntStream.range(10, 20).boxed().toList());
+        assertThatThrownBy(() -> cql.select("SELECT id FROM shop.notes WHERE id = 10", QUORUM, 10))
+                .hasMessageContainingAll("restore", "force");
+        assertThat(disk("n1")
+                        .files()
+                        .list(TableDirectories.pathOf(table("n1").table().id())))
+                .contains("corrupt/");
+        assertThat(complete(Repair.of("n3").withForce()).missing()).hasSize(2);
+        assertRows(0, 30, ALL);
+    }
+
+    @Test
+    void aRepairThatNeedsForceIsRecordedForTheOtherKeysAndTables() throws IOException {
+        create(3, "");
+        cql.define("CREATE TABLE shop.intact (id int PRIMARY KEY)");
+        insert(0, 10, ALL);
+        flush();
+        flip("n1", 0);
+        flip("n2", 0);
+        cql.ring.runFor(Duration.ofSeconds(5));
+        long start = table("n3").nowSeconds();
+
+        assertNeedsForce("n3");
+
+        var minimum = Partitioner.MURMUR3.minimum();
+        var ring = List.of(new TokenRange(minimum, minimum));
+        var lost = table("n1").availability().incompleteIn(ring);
+        var bounds = table("n3").purgeBounds();
+        assertThat(lost)
+                .hasSize(10)
+                .allMatch(key -> bounds.unrepairedSinceSeconds(List.of(key)).orElseThrow() < start);
+        assertThat(bounds.unrepairedSinceSeconds(TokenRange.difference(ring, lost))
+                        .orElseThrow())
+                .isGreaterThanOrEqualTo(start);
+        assertThat(table("n3", "intact")
+                        .purgeBounds()
+                        .unrepairedSinceSeconds(ring)
+                        .orElseThrow())
+                .isGreaterThanOrEqualTo(start);
+    }
+
+    /** n1 and n2 lose tombstones that n3 has purged, and have a newer row that n3 has missed. */
+    @Test
+    void aMergeWithoutForceCopiesRecentWritesButNoDeletedRow() throws IOException {
+        create(3, " WITH gc_grace_seconds = 20");
+        insert(0, 10, ALL);
+        flush();
+        delete(0, 10, ALL);
+        flush();
+        cql.ring.runFor(Duration.ofSeconds(30));
+        repair("n1");
+        table("n3").compactAll(Io.Outcome.IGNORED);
+        cql.withoutN3(() -> insert(0, 1, QUORUM));
+        flip("n1", 1);
+        flip("n2", 1);
+
+        assertNeedsForce("n1");
+
+        assertRows(0, 1, ONE);
+    }
+
+    @Test
+    void oneCompleteReplicaOfTwoFillsTheOtherButTwoDamagedOnesNeedForce() throws IOException {
+        create(2, "");
+        insert(0, 40, ALL);
+        flush();
+        flip("n1", 0);
+        assertThat(repair("n1").missing()).isEmpty();
+        assertRows(0, 40, ALL);
+
+        for (var node : NODES) {
+            table(node).compactAll(Io.Outcome.IGNORED);
+            cql.ring.runFor(Duration.ofSeconds(5));
+            flip(node, 0);
+        }
+        assertNeedsForce("n1");
+        assertThat(rejectedIds(40, ONE)).hasSize(40);
     }
 }

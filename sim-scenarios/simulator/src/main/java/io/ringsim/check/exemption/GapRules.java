@@ -89,7 +89,11 @@ final class GapRules {
     /** Adds the gap of a replica that lost its disk or its copy, and can only get back what the other replicas have. */
     private void maybeAddLostDiskGap(Loss loss) {
         var replicas = rings.replicasAt(loss.at(), partition);
-        if (replicas.contains(loss.node())) {
+        // A damaged only copy is served again only after a forced repair, which reports its range.
+        boolean isWithheld = loss.kind() == Loss.Kind.BIT_ROT
+                && replicas.size() == 1
+                && rings.reports().stream().noneMatch(report -> ReplicaRules.covers(report, partition));
+        if (replicas.contains(loss.node()) && !isWithheld) {
             var exemption = ReplicaRules.lostCopy(loss);
             addLostCopyGap(
                     exemption, loss.node(), loss.at(), loss.at(), without(replicas, loss.node()), sourcesOfRestore());

@@ -17,7 +17,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Generates {@link BitRot} on up to three nodes, and the repair of each after the last fault. */
+/**
+ * Generates {@link BitRot} on up to three nodes, and the repair of each after the last fault. The damage may hit the only
+ * copy of a row. The repair then fails, and the simulated operator forces one.
+ */
 final class BitRotGenerator {
     private static final double PROBABILITY = 0.8;
 
@@ -96,13 +99,12 @@ final class BitRotGenerator {
         return nodes;
     }
 
-    /** Returns whether the profile can fill incomplete ranges, and every row has other replicas with their data. */
+    /** Returns whether the profile can fill incomplete ranges, and every replica has received its data. */
     private static boolean isRepairable(Scenario scenario) {
         boolean hasRows = scenario.keyspaces().stream()
                 .anyMatch(keyspace -> !keyspace.rowTables().isEmpty());
         return hasRows
                 && scenario.profile().has(Improvement.SALVAGES_CORRUPT_TABLES)
-                && new PlannedRing(scenario).hasRedundantReplicas()
                 && scenario.timeline().stream().map(Step::action).noneMatch(BitRotGenerator::leavesReplicaWithoutData);
     }
 

@@ -36,19 +36,21 @@ public final class ScenarioGenerator {
                 template.operations().isPresent() || template.faults().isPresent();
         boolean seeksBugs = hasRandomSteps || !template.drawn().isEmpty();
         var generated = withRandomSteps(seeksBugs ? tuneForBugSearch(scenario) : scenario, Randomness.of(seed));
-        return hasRandomSteps
-                ? withDocumentedLoss(generated, template.operations().isPresent())
-                : generated;
+        boolean mayLoseCopies = template.operations().isPresent()
+                || template.faults()
+                        .filter(faults -> faults.kinds().contains(BitRot.NAME))
+                        .isPresent();
+        return hasRandomSteps ? withDocumentedLoss(generated, mayLoseCopies) : generated;
     }
 
     /**
-     * Adds the expectation {@link DocumentedLoss} if the scenario writes data or may lose nodes. Random steps can
+     * Adds the expectation {@link DocumentedLoss} if the scenario writes data or may lose nodes or files. Random steps can
      * destroy every copy of a write without any bug, for example with two power losses before an fsync.
      */
-    private static Scenario withDocumentedLoss(Scenario scenario, boolean mayLoseNodes) {
+    private static Scenario withDocumentedLoss(Scenario scenario, boolean mayLoseCopies) {
         boolean hasWrites = !scenario.workloads().isEmpty()
                 || !CqlStep.statementsOf(scenario.timeline()).isEmpty();
-        boolean mayLoseData = hasWrites || mayLoseNodes;
+        boolean mayLoseData = hasWrites || mayLoseCopies;
         if (!mayLoseData || scenario.expect().contains(new DocumentedLoss())) {
             return scenario;
         }
