@@ -289,8 +289,11 @@ final class StreamSession implements Handshake.Session {
                         spawnReceiver(summary, tasks.receiving().size()));
             }
         }
-        content.begin(
-                List.copyOf(outgoing.keySet()), List.copyOf(tasks.receiving().keys()));
+        var withFiles = incoming.stream()
+                .filter(summary -> summary.files() > 0)
+                .map(Summary::table)
+                .toList();
+        content.begin(List.copyOf(outgoing.keySet()), withFiles);
         for (var table : outgoing.entrySet()) {
             var sender = spawnSender(
                     table.getKey(), table.getValue(), tasks.sending().size());
