@@ -25,14 +25,15 @@ final class Outcomes {
     }
 
     private static Optional<String> remedyOf(Operation.Failure failure) {
+        var when = " on its host, once all replicas are up, replaced or removed";
         var again = ", and run the operation again";
         return failure.nodes().stream().findFirst().map(node -> switch (failure.cause()) {
-            case CORRUPT_REPLICA -> "run ringsim admin repair --node " + node + " on its host" + again;
+            case CORRUPT_REPLICA -> "run ringsim admin repair --node " + node + when + again;
             case NO_HEALTHY_REPLICA ->
                 "restore the files of " + failure.nodes()
                         + ", or accept the loss with ringsim admin repair --force --node " + node
-                        + " on its host, once all replicas are up, replaced or removed";
-            case MISSING_DATA -> "run ringsim admin repair --node " + node + " on its host";
+                        + when;
+            case MISSING_DATA -> "run ringsim admin repair --node " + node + when;
             case DISK_FULL -> "free disk space on " + node + ", as with ringsim admin clear-snapshot" + again;
             case DISK_FAILED -> "check the disk of " + node + again;
             case NODE_DOWN, UNREACHABLE, STALLED, CORRUPT_TRANSFER ->

@@ -129,7 +129,12 @@ record Remedies(RunResult run, FailedOperation failed) {
                 .map(NodeId::value)
                 .collect(Collectors.joining(", "));
         var repair = "{ after: previous, do: repair, node: [" + nodes + "], retry: 30s } to the timeline, and ";
-        return "add " + (nodes.isEmpty() ? "" : repair) + expectation();
+        var down = run.nodes().stream()
+                .filter(node -> !node.up() && !node.tokens().isEmpty() && !isEvicted(node.node()))
+                .map(NodeRun::node)
+                .toList();
+        var first = down.isEmpty() ? "" : "start, replace or remove " + down + ", which a repair needs. Then ";
+        return (nodes.isEmpty() ? "add " : first + "add " + repair) + expectation();
     }
 
     private boolean wasOvercome() {
