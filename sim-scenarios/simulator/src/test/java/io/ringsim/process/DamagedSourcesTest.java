@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class DamagedSourcesTest {
             var outcome = replaceOrRemove(cql, given);
 
             assertThat(outcome).as(outcome.reason()).isInstanceOf(Operation.Completed.class);
+            given.damaged().forEach(node -> scrub(cql, node)); // finds the damage that no stream has read
             // Two nodes are all replicas of a factor of three, and are too few for ALL.
             var all = given.nodes() == 3 && !given.replaces() ? QUORUM : ALL;
             assertThat(failedReads(cql, "intact", all)).isEmpty();
@@ -98,6 +100,14 @@ class DamagedSourcesTest {
                 var recorded = notes(cql, data.replica().value()).availability().incompleteIn(data.ranges());
                 assertThat(recorded).isEqualTo(TokenRange.normalise(data.ranges()));
             }
+
+            repairAll(cql, /* isForced= */ false);
+            assertThat(failedReads(cql, "notes", all)).isSubsetOf(failed);
+            assertThat(failedReads(cql, "notes", QUORUM)).isSubsetOf(failed);
+
+            var kept = keptRows(given, failed);
+            repairAll(cql, /* isForced= */ true);
+            assertThat(cql.select("SELECT id FROM shop.notes", all, ROWS)).containsAll(kept);
         }
     }
 
@@ -142,10 +152,14 @@ class DamagedSourcesTest {
             disk(cql, node).files().flip(sstable.toString(), sstable.stats().dataFileSize() / 2, 4);
         }
         if (isKnown) {
-            notes(cql, node).salvage().scrub(Io.Outcome.IGNORED);
-            cql.ring.runFor(Duration.ofSeconds(5));
-            assertThat(cql.ring.damageOf(cql.ring.node(node))).isPresent();
+            scrub(cql, node);
         }
+    }
+
+    private static void scrub(CqlRing cql, String node) {
+        notes(cql, node).salvage().scrub(Io.Outcome.IGNORED);
+        cql.ring.runFor(Duration.ofSeconds(5));
+        assertThat(cql.ring.damageOf(cql.ring.node(node))).isPresent();
     }
 
     private static Operation.Outcome replaceOrRemove(CqlRing cql, Case given) {
@@ -156,6 +170,25 @@ class DamagedSourcesTest {
         cql.ring.add(new NodeId("n9"), dead.location(), List.of());
         var replace = Replace.of("n9", "n3", dead.location());
         return cql.operate("n9", given.isForced() ? replace.withForce() : replace);
+    }
+
+    private static void repairAll(CqlRing cql, boolean isForced) {
+        for (var node : cql.ring.members()) {
+            var outcome = cql.operate(node, isForced ? Repair.of(node).withForce() : Repair.of(node));
+            if (isForced || outcome.cause() != Operation.Cause.NO_HEALTHY_REPLICA) {
+                assertThat(outcome).as(outcome.reason()).isInstanceOf(Operation.Completed.class);
+            }
+        }
+    }
+
+    /** Returns the rows that were readable, and those of which an undamaged survivor had a copy. */
+    private static List<String> keptRows(Case given, List<Integer> failed) {
+        boolean hasIntactSurvivor = given.factor() == 3 && given.damaged().size() == 1;
+        boolean hasIntactWriter = hasIntactSurvivor && given.damaged().contains("n2");
+        return IntStream.range(DELETED_ROWS, ROWS)
+                .filter(id -> !failed.contains(id) || hasIntactWriter || (hasIntactSurvivor && id < ROWS / 2))
+                .mapToObj(String::valueOf)
+                .toList();
     }
 
     /** Reads each key, asserts that each answer is right, and returns the keys whose reads have failed. */

@@ -24,8 +24,8 @@ import java.util.Optional;
 final class BitRotGenerator {
     private static final double PROBABILITY = 0.8;
 
-    /** Lower, because little reads the files of a dying node, while the fault relaxes the checks of availability. */
-    private static final double DYING_NODE_PROBABILITY = 0.25;
+    /** Lower if a node dies, because the fault relaxes the checks of availability, which its replacement needs most. */
+    private static final double DYING_NODE_PROBABILITY = 0.5;
 
     /** Exceeds the SSTables of a small node, so that a read soon detects the damage. */
     private static final int ALL_FILES = 100;
@@ -41,12 +41,12 @@ final class BitRotGenerator {
                 || !random.withProbability(PROBABILITY)) {
             return scenario;
         }
-        // A dead and a corrupt replica would each prevent the recovery of the other, unless they are the same node.
         var dying = findDyingNodes(scenario);
         if (dying.size() > 1 || (dying.size() == 1 && !random.withProbability(DYING_NODE_PROBABILITY))) {
             return scenario;
         }
-        var nodes = dying.isEmpty() ? pickNodes(scenario, random) : dying;
+        // The damage hits the dying node, or the sources of its replacement or removal.
+        var nodes = dying.isEmpty() || random.withProbability(0.5) ? pickNodes(scenario, random) : dying;
         var placer = new FaultPlacer(scenario, settings, random);
         var steps = new ArrayList<>(scenario.timeline());
         for (var node : nodes) {
