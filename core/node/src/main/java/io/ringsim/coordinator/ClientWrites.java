@@ -68,9 +68,18 @@ final class ClientWrites {
         }
         replicas.tracing().step("Determining replicas for mutation");
         var plan = requests.planner().planWrite(mutation, level, ring);
+        // A counter update has passed this check before the leader applied it.
+        var overload = type == WriteType.COUNTER ? Optional.<NotCoordinated>empty() : hintOverload(mutation, ring);
+        if (overload.isPresent()) {
+            client.tell(overload.get());
+            return;
+        }
         var storeHint = hintSink(mutation, () -> ring);
         var unavailable = plan.unavailable();
-        boolean isHintEnough = level == ConsistencyLevel.ANY && storeHint.isPresent();
+        // Cassandra acknowledges a write at ANY even if the keyspace has no replica to store a hint for.
+        boolean isHintEnough = level == ConsistencyLevel.ANY
+                && storeHint.isPresent()
+                && (!plan.downReplicas().isEmpty() || ring.topology().isEmpty());
         if (unavailable.isPresent() && isHintEnough) {
             plan.downReplicas().forEach(storeHint.get());
             client.tell(new WriteOutcome.Written(List.of())); // at ANY, a hint satisfies the consistency level
@@ -92,6 +101,26 @@ final class ClientWrites {
         boolean keepsLevel = planner.acknowledgements() != AcknowledgementRule.LEVEL_OF_ALL_TARGETS;
         var assertedLevel = keepsLevel ? new Level(level, localLocation.datacenter()) : Level.NONE;
         executePlan(mutation, plan, replanner, assertedLevel, type, client);
+    }
+
+    /** Returns the rejection of a write that depends on its hints, if those of a replica have reached their size limit. */
+    private Optional<NotCoordinated> hintOverload(Mutation write, Coordinator.RingSnapshot ring) {
+        var full = setup.budgets().fullOfHints();
+        if (full.isEmpty() || !ring.dependsOnHints(write, setup.self())) {
+            return Optional.empty();
+        }
+        return requests.planner().planWrite(write, ConsistencyLevel.ALL, ring).downReplicas().stream()
+                .filter(full::contains)
+                .findFirst()
+                .map(replica -> new NotCoordinated(new Rejection.Overloaded(setup.self()
+                        + " reaches no majority of the voters, and its hints for " + replica
+                        + " have reached their size limit; restore its links, or use another node")));
+    }
+
+    private Optional<? extends WriteOutcome> writeRejection(
+            Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+        var rejection = requests.planner().writeRejection(write, level, ring);
+        return rejection.isPresent() ? rejection : hintOverload(write, ring);
     }
 
     private void spawnWrite(
@@ -197,7 +226,7 @@ final class ClientWrites {
         WaitingClient<WriteOutcome> client =
                 requests.newClient(RequestListener.Kind.WRITE, batch.replyTo(), onObsolete);
         for (var write : batch.writes()) {
-            var rejection = requests.planner().writeRejection(write, batch.level(), batch.ring());
+            var rejection = writeRejection(write, batch.level(), batch.ring());
             if (rejection.isPresent()) {
                 client.tell(rejection.get());
                 return;
@@ -233,8 +262,7 @@ final class ClientWrites {
     void updateCounter(Coordinator.UpdateCounter updateCounter, WaitingClient.OnObsolete onObsolete) {
         WaitingClient<WriteOutcome> client =
                 requests.newClient(RequestListener.Kind.WRITE, updateCounter.replyTo(), onObsolete);
-        var rejection = requests.planner()
-                .writeRejection(updateCounter.increments(), updateCounter.level(), updateCounter.ring());
+        var rejection = writeRejection(updateCounter.increments(), updateCounter.level(), updateCounter.ring());
         if (rejection.isPresent()) {
             client.tell(rejection.get());
             return;

@@ -22,6 +22,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
+import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.network.Inbox;
@@ -40,8 +41,10 @@ import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
@@ -115,13 +118,15 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
      * @param responses the large responses that reads have collected; at the limit, such reads fail
      * @param batches the batchlog entries; at the limit, new ones are rejected
      * @param partitionTasks the Paxos requests and counter updates; at the limit, new ones are rejected
+     * @param fullOfHints the replicas whose stored hints have reached their size limit
      */
     public record Budgets(
             MemoryBudget hints,
             MemoryBudget lateWrites,
             MemoryBudget responses,
             MemoryBudget batches,
-            MemoryBudget partitionTasks) {
+            MemoryBudget partitionTasks,
+            Set<NodeId> fullOfHints) {
         /** Returns empty budgets for the given {@linkplain MemoryBudget#share share} of the heap. */
         public static Budgets of(long share) {
             return new Budgets(
@@ -129,7 +134,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     new MemoryBudget(share / 2),
                     new MemoryBudget(2 * share),
                     new MemoryBudget(share),
-                    new MemoryBudget(share));
+                    new MemoryBudget(share),
+                    new ConcurrentSkipListSet<>());
         }
     }
 
@@ -139,9 +145,40 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
      * @param up the peers that are marked up, excluding the local node
      * @param keyspaces the keyspaces at the time of the view
      * @param topology the source of the view; empty if that is gossip
+     * @param entry the newest entry of the metadata log that the node knows
+     * @param isRemoved whether the node has learned of its removal, after which {@code up} no longer changes
      */
     public record RingSnapshot(
-            RingView view, SortedSet<NodeId> up, List<Keyspace> keyspaces, Optional<RingTopology> topology) {
+            RingView view,
+            SortedSet<NodeId> up,
+            List<Keyspace> keyspaces,
+            Optional<RingTopology> topology,
+            Optional<ClusterMetadata> entry,
+            boolean isRemoved) {
+        /** Returns whether the node reaches no majority of the voters, which may therefore have removed it. */
+        boolean isCutOff(NodeId self) {
+            return topology.isPresent()
+                    && entry.filter(known -> !known.hasMajority(voter -> voter.equals(self) || up.contains(voter)))
+                            .isPresent();
+        }
+
+        /**
+         * Returns whether only its hints would save a write from the removal of the coordinator. A removal keeps the
+         * writes of every quorum.
+         */
+        boolean dependsOnHints(Mutation write, NodeId self) {
+            if (!isCutOff(self) || !view.ring().isMember(self)) {
+                return false;
+            }
+            Predicate<NodeId> isAlive = node -> node.equals(self) || up.contains(node);
+            return keyspaces.stream()
+                    .filter(keyspace -> keyspace.name().equals(write.keyspace()))
+                    .flatMap(keyspace -> Stream.of(ConsistencyLevel.QUORUM, ConsistencyLevel.LOCAL_QUORUM)
+                            .map(level -> WritePlan.inAllRings(
+                                    view, keyspace, write.key().token(), level, view.location(self), isAlive)))
+                    .allMatch(plan -> plan.unavailable().isPresent());
+        }
+
         /** Returns the epoch of the topology. It stays 0 if the view comes from gossip. */
         long epoch() {
             return topology.isPresent() ? topology.get().epoch() : 0;
@@ -640,7 +677,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         }
         var up = new TreeSet<>(ring.up());
         up.retainAll(upNow);
-        var current = new RingSnapshot(ring.view(), up, ring.keyspaces(), ring.topology());
+        var current =
+                new RingSnapshot(ring.view(), up, ring.keyspaces(), ring.topology(), ring.entry(), ring.isRemoved());
         return new ReadPart(part.query(), part.replicaLimit(), part.level(), current, part.replyTo());
     }
 

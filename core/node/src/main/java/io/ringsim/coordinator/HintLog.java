@@ -193,7 +193,12 @@ final class HintLog {
         return writesInProgress.isFull();
     }
 
-    /** Stores a new hint for the replicas, and returns its segment. Numbers must ascend. */
+    /**
+     * Stores a new hint for the replicas, and returns its segment. Numbers must ascend.
+     *
+     * <p>The size limit does not apply to a write that depends on its hints. The coordinator rejects such writes at the
+     * limit, so only those in progress exceed it.
+     */
     HintSegment append(long number, Mutation mutation, List<NodeId> replicas, Coordinator.RingSnapshot targetRing) {
         if (openSegment == null || openSegment.heapBytes() >= SEGMENT_BYTES) {
             openSegment = new HintSegment(number, targetRing);
@@ -202,7 +207,12 @@ final class HintLog {
         }
         var value = table.encode(mutation);
         for (var replica : replicas) {
-            add(openSegment, new PeerTable.Id(replica, number), value);
+            var hint = new PeerTable.Id(replica, number);
+            if (isFull(replica) && setup.ring().get().dependsOnHints(mutation, setup.self())) {
+                store(openSegment, hint, value);
+            } else {
+                add(openSegment, hint, value);
+            }
         }
         return openSegment;
     }
@@ -216,6 +226,10 @@ final class HintLog {
             discards.add(Discard.OVERFLOW, 1, "a hint for " + hint.peer());
             return;
         }
+        store(segment, hint, value);
+    }
+
+    private void store(HintSegment segment, PeerTable.Id hint, Bytes value) {
         segment.add(hint, value);
         updateTotals(hint.peer(), Totals.of(value));
         save(segment, hint);
@@ -262,6 +276,11 @@ final class HintLog {
     private void updateTotals(NodeId replica, Totals change) {
         change.addTo(pendingByReplica, replica);
         pending = pending.plus(change);
+        if (isFull(replica)) {
+            setup.budgets().fullOfHints().add(replica);
+        } else {
+            setup.budgets().fullOfHints().remove(replica);
+        }
     }
 
     /**

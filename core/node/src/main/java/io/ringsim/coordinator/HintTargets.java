@@ -21,8 +21,14 @@ final class HintTargets {
         this.ring = ring;
     }
 
-    /** Switches to a new view of the ring, and records the time for each member that has just been marked down. */
+    /**
+     * Switches to a new view of the ring, and records the time for each member that has just been marked down. The time
+     * during which this node was cut off does not count, because the members may have been up.
+     */
     void onRingChanged(RingSnapshot newRing) {
+        if (ring.isCutOff(self)) {
+            downSinceNanos.clear();
+        }
         ring = newRing;
         var members = ring.view().ring();
         downSinceNanos.keySet().removeIf(node -> members.isMember(node) && isUp(node));
@@ -34,15 +40,17 @@ final class HintTargets {
 
     /**
      * Returns whether hints can be delivered to the replica. The local node counts as up: it has hints for itself if
-     * its own store timed out, or if a leaving peer transferred them.
+     * its own store timed out, or if a leaving peer transferred them. A removed node follows no membership, and so
+     * tries every member.
      */
     boolean isUp(NodeId replica) {
-        return replica.equals(self) || ring.up().contains(replica);
+        return replica.equals(self) || ring.up().contains(replica) || (ring.isRemoved() && isKnown(replica));
     }
 
+    /** Always false while this node is cut off. */
     boolean isDownLongerThan(NodeId replica, Duration duration) {
         long downNanos = elapsedNanos() - downSinceNanos.getOrDefault(replica, elapsedNanos());
-        return downNanos > duration.toNanos();
+        return downNanos > duration.toNanos() && !ring.isCutOff(self);
     }
 
     boolean isKnown(NodeId replica) {

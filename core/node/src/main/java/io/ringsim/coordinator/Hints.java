@@ -182,6 +182,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     /**
      * Stores a hint and its copies for new replicas, unless the replica has been down for longer than the hint window.
+     * The window does not apply while this node is cut off from the voters.
      */
     private Behavior<Command> onStore(Store store) {
         setup.budgets().hints().release(store.bytes());

@@ -114,18 +114,25 @@ record WritePlan(
             Predicate<NodeId> isAlive) {
         var rings = view.futureRings(keyspace);
         if (rings.isEmpty()) {
-            return of(view, keyspace, token, level, coordinatorLocation, isAlive);
+            return of(view, keyspace, token, level, coordinatorLocation, isAlive)
+                    .requiringAReplica();
         }
         var natural = keyspace.replication().replicas(view.ring(), token);
         var targets = new LinkedHashSet<>(natural);
         rings.forEach(ring -> targets.addAll(ring.replicas(token)));
         return new WritePlan(
-                level,
-                natural,
-                targets.stream().skip(natural.size()).toList(),
-                targets.stream().filter(isAlive).toList(),
-                ConsistencyRequirement.ofAllRings(
-                        level, view, rings, keyspace, token, coordinatorLocation.datacenter(), natural));
+                        level,
+                        natural,
+                        targets.stream().skip(natural.size()).toList(),
+                        targets.stream().filter(isAlive).toList(),
+                        ConsistencyRequirement.ofAllRings(
+                                level, view, rings, keyspace, token, coordinatorLocation.datacenter(), natural))
+                .requiringAReplica();
+    }
+
+    /** Makes a write without any replica unavailable. At ALL, it would otherwise succeed without being stored. */
+    private WritePlan requiringAReplica() {
+        return natural.isEmpty() && pending.isEmpty() ? withRequiredCount(requirement.required()) : this;
     }
 
     private WritePlan withRequiredCount(int count) {

@@ -126,7 +126,12 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
 
     Coordinator.RingSnapshot ringSnapshot() {
         return new Coordinator.RingSnapshot(
-                knowledge.view(), knowledge.up(), knowledge.keyspaces(), knowledge.topology());
+                knowledge.view(),
+                knowledge.up(),
+                knowledge.keyspaces(),
+                knowledge.topology(),
+                record.metadata().committed(),
+                record.stage() == NodeRecord.Stage.REMOVED);
     }
 
     /** Thread-safe. */

@@ -1,6 +1,7 @@
 package io.ringsim.node;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.coordinator.Coordinator;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Status;
@@ -68,6 +69,10 @@ final class NodeLifecycle {
         logRemoval();
         drain();
         state.save(state.record().with(Stage.REMOVED));
+        if (state.knowledge().topology().isPresent()) {
+            // The node's hints may be the only copies of the writes that it took while it was cut off.
+            node.coordinator.tell(new Coordinator.RingChanged(state.ringSnapshot()));
+        }
         node.operations.tell(new Operation.Cancel(node.self + " was removed from the ring by another node"));
     }
 

@@ -20,6 +20,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -290,6 +291,66 @@ class HintsTest {
         ring.crash("n3");
         ring.runFor(MINUTE);
         return ring;
+    }
+
+    /** Returns a ring in which n1 has been alone for longer than the hint window. */
+    private static SmallRing cutOff(SmallRing ring, long maxBytes) {
+        ring.requests = ring.requests.withHints(new HintSettings(MINUTE, 0, Duration.ofSeconds(10), maxBytes, true));
+        ring.members(3);
+        ring.crash("n2");
+        ring.crash("n3");
+        ring.runFor(MINUTE.multipliedBy(3));
+        return ring;
+    }
+
+    private static void reconnect(SmallRing ring) {
+        ring.start("n2");
+        ring.start("n3");
+        ring.runFor(MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeWithoutAMajorityStoresHintsBeyondTheWindowUnlessItFollowsCassandra(boolean isCassandra) {
+        var nodes = new SmallRing(1, 3);
+        try (var ring = cutOff(isCassandra ? nodes.withTopologyByGossip() : nodes, Long.MAX_VALUE)) {
+            write(ring);
+            reconnect(ring);
+
+            assertThat(List.of(heldBy(ring, "n2"), heldBy(ring, "n3"))).containsOnly(isCassandra ? 0L : WRITES);
+        }
+    }
+
+    @Test
+    void theWindowStartsAgainWhenTheMajorityReturns() {
+        try (var ring = cutOff(new SmallRing(1, 3), Long.MAX_VALUE)) {
+            ring.start("n2");
+            ring.write("n1", mutation(0), ConsistencyLevel.ONE);
+            ring.runFor(MINUTE.multipliedBy(2));
+            ring.write("n1", mutation(1), ConsistencyLevel.ONE);
+
+            assertThat(ring.discarded).containsExactly(Discard.EXPIRED);
+        }
+    }
+
+    @Test
+    void aNodeWithoutAMajorityRejectsTheWritesThatItCannotHint() {
+        try (var ring = cutOff(new SmallRing(1, 3), 300)) {
+            var outcomes = new ArrayList<WriteOutcome>();
+            for (int i = 0; i < WRITES; i++) {
+                outcomes.addAll(ring.write("n1", mutation(i), ConsistencyLevel.ONE));
+            }
+            long written = outcomes.stream()
+                    .filter(WriteOutcome.Written.class::isInstance)
+                    .count();
+            reconnect(ring);
+
+            assertThat(written).isBetween(1L, WRITES - 1L);
+            assertThat(outcomes.getLast()).asString().contains("no majority of the voters", "size limit");
+            assertThat(List.of(heldBy(ring, "n1"), heldBy(ring, "n2"), heldBy(ring, "n3")))
+                    .containsOnly(written);
+            assertThat(ring.discarded).isEmpty();
+        }
     }
 
     private static void writeLarge(SmallRing ring, int bytes) {
