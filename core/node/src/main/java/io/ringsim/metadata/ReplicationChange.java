@@ -2,6 +2,7 @@ package io.ringsim.metadata;
 
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
@@ -56,7 +57,7 @@ public record ReplicationChange(
             var target = definition.requested();
             var current = entry.schema()
                     .keyspace(target.name())
-                    .filter(any -> !requested.tables(target.name()).isEmpty() || sizeOnly.contains(target.name()))
+                    .filter(any -> hasTables(target.name(), requested, sizeOnly))
                     .map(KeyspaceDefinition::keyspace)
                     .orElse(target);
             if (!current.equals(target)) {
@@ -76,6 +77,41 @@ public record ReplicationChange(
             }
         }
         return entry.with(entry.topology().withReplicationChanges(changes)).with(schema);
+    }
+
+    private static boolean hasTables(String keyspace, Schema schema, List<String> sizeOnly) {
+        return !schema.tables(keyspace).isEmpty() || sizeOnly.contains(keyspace);
+    }
+
+    /** Returns why a schema must not be {@linkplain #request requested}: it alters a keyspace with tables to no replica. */
+    public static Optional<String> refusal(ClusterMetadata entry, Schema requested, List<String> sizeOnly) {
+        return requested.keyspaces().stream()
+                .map(KeyspaceDefinition::requested)
+                .filter(target -> entry.schema()
+                        .keyspace(target.name())
+                        .filter(before -> !before.requested().equals(target))
+                        .isPresent())
+                .filter(target -> hasTables(target.name(), requested, sizeOnly))
+                .flatMap(target -> lackOfReplicas(target, entry.topology()).stream())
+                .findFirst();
+    }
+
+    /** Returns the cause and a remedy if no member that stays in the ring would be a replica of the keyspace. */
+    public static Optional<String> lackOfReplicas(Keyspace target, RingTopology topology) {
+        var datacenters = topology.members()
+                .filter(member -> !member.status().isBootstrapping()
+                        && !member.status().isRemoval()
+                        && member.status() != Status.LEAVING)
+                .map(member -> member.location().datacenter())
+                .distinct()
+                .sorted()
+                .toList();
+        var strategy = target.replication();
+        return datacenters.stream().anyMatch(datacenter -> strategy.replicationFactor(datacenter) > 0)
+                ? Optional.empty()
+                : Optional.of("keyspace " + target.name() + " would have no replicas with " + strategy.options()
+                        + ", and would lose its data; give it a replication factor above 0 in one of the datacenters "
+                        + datacenters + ", or drop it");
     }
 
     public String keyspace() {

@@ -19,7 +19,8 @@ public enum Improvement {
     CLUSTER_LAYER,
     /**
      * A topology change is an entry of the metadata log, and waits for confirmations. A write needs its level among
-     * the old and the new replicas, a replica corrects a stale coordinator, and hints follow their range.
+     * the old and the new replicas, a replica corrects a stale coordinator, and hints follow their range. A node
+     * without a majority of the voters stores hints beyond the window. An ALTER to no replica is refused.
      *
      * <p>A change is gossiped, and the node sleeps for the ring delay. Each pending replica raises the number of
      * acknowledgements (CASSANDRA-833), and an evicted joiner continues without its writes (CASSANDRA-15439).

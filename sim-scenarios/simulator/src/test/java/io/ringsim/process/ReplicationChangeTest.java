@@ -4,6 +4,7 @@ import static io.ringsim.client.ConsistencyLevel.ALL;
 import static io.ringsim.client.ConsistencyLevel.ONE;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.metadata.ReplicationChange;
@@ -125,6 +126,26 @@ class ReplicationChangeTest {
         ring.node("n3").restart();
         ring.runFor(Duration.ofMinutes(1));
         assertThat(factorOn("n2")).isEqualTo(3);
+    }
+
+    @Test
+    void aChangeToNoReplicaIsRefusedUnlessTheKeyspaceHasNoTables() {
+        cql.define("CREATE " + replication(1));
+        cql.define("ALTER " + replication(0));
+        cql.define("ALTER KEYSPACE grown WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}");
+        cql.define("CREATE TABLE grown.users (id int PRIMARY KEY, v text)");
+        write(ALL);
+        var alter = Alter.of("n1", 1).withKeyspace("grown");
+
+        assertThatThrownBy(() -> cql.define("ALTER " + replication(0)))
+                .hasMessageContainingAll("keyspace grown would have no replicas", "[dc1]");
+        assertThat(cql.operate("n1", alter.withDatacenter("misspelled"))).isInstanceOf(Operation.Completed.class);
+        var outcome = cql.operate("n1", Alter.of("n1", 0).withKeyspace("grown").withDatacenter("dc1"));
+
+        assertThat(outcome).isInstanceOf(Operation.Refused.class);
+        assertThat(outcome.reason()).contains("would have no replicas with {misspelled=1}", "[dc1]");
+        assertThat(pendingOn("n2")).isEmpty();
+        assertThat(countFound(ONE)).isEqualTo(ROWS);
     }
 
     @Test

@@ -86,6 +86,45 @@ class DataSafetyTest {
     }
 
     @Test
+    void aRemovedNodeDeliversTheWritesThatItTookWhileItWasCutOff() throws IOException {
+        passing(file("removed-node-takes-writes"));
+    }
+
+    @Test
+    void aKeyspaceWithoutReplicasAcknowledgesNoWrite() {
+        passing("""
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 2, num_tokens: 1 } } }
+                keyspaces:
+                  shop: { replication: { class: SimpleStrategy, replication_factor: 1 }, tables: { orders: { rows: 1, row: 9B } } }
+                timeline:
+                  - { at: 1s, do: cql, node: n1, statement: "CREATE KEYSPACE z WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 0}" }
+                  - { at: 2s, do: cql, node: n1, statement: "CREATE TABLE z.t (id int PRIMARY KEY)" }
+                  - { at: 3s, do: cql, node: n1, consistency: ALL, statement: "INSERT INTO z.t (id) VALUES (1)", expect: { error: unavailable } }
+                  - { at: 4s, do: cql, node: n1, consistency: ANY, statement: "INSERT INTO z.t (id) VALUES (2)", expect: { error: unavailable } }
+                """);
+    }
+
+    @Test
+    void aChangeWaitsIfItsOnlyDatacenterIsRemovedAndCanBeTakenBack() {
+        var run = passing("""
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 }, dc2: { nodes: 1, num_tokens: 1 } } }
+                keyspaces:
+                  shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 10, row: 9B } } }
+                timeline:
+                  - { at: 1s, fault: kill, node: n4 }
+                  - { at: 30s, do: cql, node: n1, statement: "ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc2': 1}" }
+                  - { at: 40s, do: remove, node: n4, by: n2 }
+                  - { at: 3m, do: cleanup, node: n2 }
+                  - { after: previous, do: cql, node: n1, statement: "ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}" }
+                expect: [{ operation: cleanup n2, outcome: refused }]
+                """);
+
+        assertThat(lastOperation(run).reason()).contains("keyspace shop would have no replicas");
+    }
+
+    @Test
     void aRemovalDoesNotFinishWithoutARemainingReplicaThatItNeeds() throws IOException {
         passing(file("remaining-replica-goes-down"));
     }

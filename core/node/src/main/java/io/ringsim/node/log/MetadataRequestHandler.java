@@ -10,8 +10,10 @@ import io.ringsim.node.log.MetadataProposer.Task;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
+import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -113,9 +115,22 @@ final class MetadataRequestHandler {
 
     private ClusterMetadata apply(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
         var schema = request.change().apply(entry.schema());
-        return setup.settings().operations().topologyProtocol() == TopologyProtocol.LOG
-                ? ReplicationChange.request(entry, schema, setup.settings().sizeOnlyKeyspaces(), self)
-                : entry.with(schema);
+        if (!streamsToNewReplicas()) {
+            return entry.with(schema);
+        }
+        return refusal(schema, entry).isPresent()
+                ? entry
+                : ReplicationChange.request(entry, schema, setup.settings().sizeOnlyKeyspaces(), self);
+    }
+
+    private boolean streamsToNewReplicas() {
+        return setup.settings().operations().topologyProtocol() == TopologyProtocol.LOG;
+    }
+
+    private Optional<String> refusal(Schema requested, ClusterMetadata entry) {
+        return streamsToNewReplicas()
+                ? ReplicationChange.refusal(entry, requested, setup.settings().sizeOnlyKeyspaces())
+                : Optional.empty();
     }
 
     private static boolean isBasedOn(MetadataRequest.ChangeSchema request, ClusterMetadata entry) {
@@ -127,7 +142,9 @@ final class MetadataRequestHandler {
         if (isChanged) {
             publish(entry, replyTo);
         } else if (isBasedOn(request, entry)) {
-            replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
+            replyTo.tell(refusal(request.change().apply(entry.schema()), entry)
+                    .<SchemaOutcome>map(SchemaOutcome.Refused::new)
+                    .orElseGet(() -> new SchemaOutcome.Changed(entry.schema(), new TreeSet<>())));
         } else {
             Probe.SCHEMA_CHANGE_OUTDATED.reach();
             proposer.push(entry, List.of(self), changed -> replyTo.tell(new SchemaOutcome.Outdated(entry.schema())));

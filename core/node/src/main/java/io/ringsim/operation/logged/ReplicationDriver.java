@@ -28,6 +28,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,7 +73,7 @@ public final class ReplicationDriver {
     /** The number of failures since a change has finished. It also selects the keyspace, so that one cannot block the others. */
     private int failureCount;
 
-    /** The number of the latest batch of requests. A response with another number is stale. */
+    /** The number of the latest request. */
     private int sequence;
 
     private ReplicationDriver(OperationContext operation, Steps steps) {
@@ -126,6 +127,12 @@ public final class ReplicationDriver {
         attempts.values().removeIf(earlier -> !earlier.isValidIn(knowledge));
         var attempt = attempts.computeIfAbsent(
                 change.keyspace(), any -> new Attempt(change, knowledge.ringVersion(), new HashSet<>()));
+        var lack = ReplicationChange.lackOfReplicas(
+                change.target(), knowledge.topology().orElseThrow());
+        if (lack.isPresent()) {
+            return failing(
+                    knowledge, attempt, Failures.ofRefusal(new Refusal(Refusal.Kind.TOO_FEW_NODES, lack.get()), self));
+        }
         var handover = new ReplicaHandover(
                 knowledge.view().ring(),
                 knowledge.keyspace(change.keyspace()).orElseThrow(),
@@ -158,27 +165,41 @@ public final class ReplicationDriver {
                 (later, failure) -> failing(later, attempt, failure));
     }
 
-    /** Asks each receiver to fetch its ranges. */
+    /** Asks each receiver to fetch its ranges, with one request for each source, so that a completed session is not repeated. */
     private Behavior<Command> streaming(RingKnowledge knowledge, Attempt attempt, List<Transfer> transfers, Next next) {
-        sequence++;
-        var byReceiver =
-                transfers.stream().collect(Collectors.groupingBy(Transfer::to, TreeMap::new, Collectors.toList()));
-        byReceiver.forEach((receiver, own) -> operation
-                .actors()
-                .repairs()
-                .tell(new Repairs.SendRequest(
-                        receiver, sequence, id -> new RepairMessage.Fetch(id, own), steps.self())));
-        return awaitingReceivers(knowledge, attempt, byReceiver, Optional.empty(), next);
+        var sessions = transfers.stream()
+                .collect(Collectors.groupingBy(
+                        transfer -> List.of(transfer.to(), transfer.from()), LinkedHashMap::new, Collectors.toList()));
+        var pending = new TreeMap<Integer, List<Transfer>>();
+        for (var session : sessions.values()) {
+            sequence++;
+            pending.put(sequence, session);
+            operation
+                    .actors()
+                    .repairs()
+                    .tell(new Repairs.SendRequest(
+                            session.getFirst().to(),
+                            sequence,
+                            id -> new RepairMessage.Fetch(id, session),
+                            steps.self()));
+        }
+        return awaitingReceivers(knowledge, attempt, pending, Optional.empty(), next);
     }
 
-    /** Waits for all receivers, even after one has failed, so that the next attempt repeats only what is missing. */
+    /**
+     * Waits for all receivers, even after one has failed, so that the next attempt repeats only what is missing.
+     *
+     * @param pending the transfers of each unanswered request, by its number; a response removes its entry
+     */
     private Behavior<Command> awaitingReceivers(
             RingKnowledge knowledge,
             Attempt attempt,
-            SortedMap<NodeId, List<Transfer>> pending,
+            SortedMap<Integer, List<Transfer>> pending,
             Optional<Failure> failure,
             Next next) {
-        if (!attempt.isValidIn(knowledge) || pending.keySet().stream().noneMatch(knowledge.alive(self))) {
+        var receivers =
+                pending.values().stream().map(session -> session.getFirst().to());
+        if (!attempt.isValidIn(knowledge) || receivers.noneMatch(knowledge.alive(self))) {
             operation.actors().repairs().tell(Repairs.AbortFetches.INSTANCE);
             if (failure.isPresent()) {
                 return failing(knowledge, attempt, failure.get());
@@ -186,14 +207,13 @@ public final class ReplicationDriver {
             return pending.isEmpty() ? next.apply(knowledge) : idle(knowledge);
         }
         return Behaviors.receive(Command.class)
-                .onMessage(RepairResponded.class, reply -> reply.sequence() == sequence, reply -> {
-                    var others = new TreeMap<>(pending);
-                    var transfers = others.remove(reply.replica());
+                .onMessage(RepairResponded.class, reply -> pending.containsKey(reply.sequence()), reply -> {
+                    var transfers = pending.remove(reply.sequence());
                     if (reply.response() instanceof RepairFailure failed) {
-                        return awaitingReceivers(knowledge, attempt, others, Optional.of(failed.why()), next);
+                        return awaitingReceivers(knowledge, attempt, pending, Optional.of(failed.why()), next);
                     }
                     attempt.done().addAll(transfers);
-                    return awaitingReceivers(knowledge, attempt, others, failure, next);
+                    return awaitingReceivers(knowledge, attempt, pending, failure, next);
                 })
                 .onMessage(
                         RingChanged.class,
