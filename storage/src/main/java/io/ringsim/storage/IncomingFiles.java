@@ -61,6 +61,11 @@ final class IncomingFiles implements Closeable {
     /** The receivers of the files that are not sealed yet. */
     private final SortedMap<FileId, ContentReceiver> receivers = new TreeMap<>();
 
+    /** The bytes that each accepted stream has announced, less those of its sealed SSTables. */
+    private final SortedMap<ReceiveId, Long> unsealedBytes = new TreeMap<>();
+
+    private long unsealedTotal;
+
     IncomingFiles(StorageEngine engine, Supplier<NodeRecord> nodeRecord) {
         this.nodeRecord = nodeRecord;
         this.engine = engine;
@@ -94,6 +99,32 @@ final class IncomingFiles implements Closeable {
     /** Opens a stream, unless it is already open. */
     synchronized void begin(ReceiveId id) {
         openStreams.putIfAbsent(id, new ArrayList<>());
+    }
+
+    /** Counts the bytes of an open stream as incoming, or rejects the stream if they do not fit. Blocks on the disk. */
+    boolean admit(StreamStore.Begin begin) throws IOException {
+        long partialBytes = partialFiles().stream()
+                .mapToLong(ContentReceiver::receivedBytes)
+                .sum();
+        long freeBytes = engine.freeBytesForStreams();
+        synchronized (this) {
+            boolean isAccepted =
+                    isOpen(begin.id()) && !begin.rejectIfTooLarge(Math.max(0, unsealedTotal - partialBytes), freeBytes);
+            if (isAccepted) {
+                setUnsealed(begin.id(), begin.stored());
+            }
+            return isAccepted;
+        }
+    }
+
+    private synchronized List<ContentReceiver> partialFiles() {
+        return List.copyOf(receivers.values());
+    }
+
+    /** The caller must hold the lock. */
+    private void setUnsealed(ReceiveId id, long bytes) {
+        unsealedTotal += Math.max(0, bytes) - unsealedBytes.getOrDefault(id, 0L);
+        unsealedBytes.compute(id, (any, before) -> bytes > 0 ? bytes : null);
     }
 
     private boolean isOpen(ReceiveId id) {
@@ -269,6 +300,7 @@ final class IncomingFiles implements Closeable {
     /** Adds an SSTable to its stream. Returns false if the stream is no longer open. */
     private synchronized boolean addSealed(ReceiveId id, SSTableReader sstable) {
         var received = openStreams.get(id);
+        setUnsealed(id, unsealedBytes.getOrDefault(id, 0L) - sstable.onDiskBytes());
         return received != null && received.add(sstable);
     }
 
@@ -302,6 +334,7 @@ final class IncomingFiles implements Closeable {
             Assertion.COMMIT_FOLLOWS_LAST_FILE.require(unsealed.isEmpty(), "a file of %s is not sealed", id.table());
             received = List.copyOf(openStreams.getOrDefault(id, List.of()));
             openStreams.remove(id);
+            setUnsealed(id, 0);
         }
 
         table.ingest(received);
@@ -320,6 +353,7 @@ final class IncomingFiles implements Closeable {
                 if (id.belongsTo(plan, peer, session)) {
                     discarded.addAll(openStreams.getOrDefault(id, List.of()));
                     openStreams.remove(id);
+                    setUnsealed(id, 0);
                 }
             }
             for (var fileId : List.copyOf(receivers.keySet())) {

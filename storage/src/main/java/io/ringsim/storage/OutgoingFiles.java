@@ -34,12 +34,16 @@ final class OutgoingFiles {
             boolean sendEntire = engine.streamsEntireSSTables() && part.whole();
             var source = sendEntire ? sstable.entireSource() : sstable.source(part.sections());
             var ranges = part.sections().stream().map(SSTableSection::range).toList();
+            // The receiver of sections builds its own index, filter and summary.
+            double growth = sendEntire
+                    ? 1
+                    : (double) sstable.onDiskBytes() / sstable.stats().dataFileSize();
             var file = new StreamableFile(
                     table,
                     sstable.id().toString(),
                     Coverage.of(ranges),
                     /* bytes= */ source.length(),
-                    /* stored= */ source.length(),
+                    /* stored= */ Math.max(1, Math.round(source.length() * growth)),
                     sendEntire ? sstable.components().size() : 1);
             return new Outgoing(file, part, source);
         }

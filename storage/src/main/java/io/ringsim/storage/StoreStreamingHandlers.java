@@ -245,6 +245,10 @@ final class StoreStreamingHandlers implements Closeable {
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
         incoming.begin(begin.id());
         purgeCountsAtBegin.put(begin.id(), purgeCount(begin.id()));
+        if (engine.rejectsOversizedStreams()) {
+            // If the disk cannot even report its free space, the stream's own writes report the failure.
+            io.run(Io.TaskQueue.READ, () -> incoming.admit(begin), Io.Outcome.IGNORED);
+        }
         return Behaviors.same();
     }
 

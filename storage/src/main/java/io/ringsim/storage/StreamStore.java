@@ -1,8 +1,10 @@
 package io.ringsim.storage;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
@@ -19,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * The messages that streaming sends to a node's store, in addition to those of {@link LocalStore}.
@@ -188,8 +191,41 @@ public interface StreamStore {
     /** The reply to {@link Open}. The content is readable until the selection is released. */
     record Opened(OutgoingContent content) implements OpenOutcome {}
 
-    /** Prepares the store to receive the files of one table in one stream session, with their announced bytes.  */
-    record Begin(ReceiveId id, long bytes) implements Incoming {}
+    /**
+     * Prepares the store to receive the files of one table in one stream session.
+     *
+     * @param bytes the announced bytes on the wire
+     * @param stored the estimated bytes on this node's disk
+     * @param onRejected is called, on any thread, if the store rejects the stream because it does not fit
+     */
+    record Begin(ReceiveId id, long bytes, long stored, Optional<Consumer<IoFailed>> onRejected) implements Incoming {
+        /** The part of the free space that incoming streams may use. The rest is left to writes. */
+        public static final double USABLE_SPACE = 0.95;
+
+        /** Creates a command for a stream that is never rejected at its start. */
+        public Begin(ReceiveId id, long bytes) {
+            this(id, bytes, bytes, Optional.empty());
+        }
+
+        /**
+         * Rejects the stream if it does not fit beside the others, and returns whether it did.
+         *
+         * @param others the bytes that the accepted streams have yet to deliver
+         */
+        public boolean rejectIfTooLarge(long others, long freeBytes) {
+            long lacking = (long) Math.ceil((stored + others) / USABLE_SPACE) - freeBytes;
+            if (onRejected.isEmpty() || stored == 0 || lacking <= 0) {
+                return false;
+            }
+            Probe.STREAM_DOES_NOT_FIT.reach();
+            var reason = "Not enough disk space for " + Amounts.bytes(stored) + " of " + id.table()
+                    + (others > 0 ? " beside " + Amounts.bytes(others) + " of other streams" : "") + ", with "
+                    + Amounts.bytes(freeBytes) + " free; free at least " + Amounts.bytes(lacking)
+                    + " more, or add a disk";
+            onRejected.get().accept(new IoFailed(FailureCause.NO_SPACE, reason));
+            return true;
+        }
+    }
 
     /**
      * Appends a chunk to an incoming file.

@@ -15,6 +15,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.disk.SimulatedDiskSettings;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.sized.Compaction;
 import io.ringsim.storage.sized.SizedDisk;
@@ -182,6 +183,62 @@ class StreamStoreContractTest {
                         .isEqualTo(HALF.contains(StoreWorld.key(i).token()));
             }
         }
+    }
+
+    private ActorRef<LocalStore.Command> smallReceiver(Kind kind, long capacity) {
+        if (kind == Kind.ROWS) {
+            return rows(SimulatedDisk.empty(SimulatedDiskSettings.defaults().withCapacity(capacity)));
+        }
+        var settings = StorageSettings.defaults().withRejectsOversizedStreams(true);
+        var disk = emptyDisk();
+        disk.shareWith(() -> settings.capacity() - capacity);
+        return world.spawn(SizedStorage.create(disk, settings));
+    }
+
+    /** Begins a stream, and returns its rejection if there is one. */
+    private List<Object> begin(ActorRef<LocalStore.Command> store, ReceiveId id, long bytes) {
+        var rejections = new ArrayList<Object>();
+        store.tell(new StreamStore.Begin(id, /* bytes= */ 1, bytes, Optional.of(rejections::add)));
+        world.simulation().runFor(Duration.ofMillis(100));
+        return rejections;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStreamIsRejectedWhileItDoesNotFitBesideTheOthers(Kind kind) {
+        var receiver = smallReceiver(kind, 100 << 20);
+        var other = new ReceiveId("other", PEER, 0, TABLE);
+
+        assertThat(begin(receiver, RECEIVING, 50 << 20)).isEmpty();
+        assertThat(begin(receiver, other, 50 << 20))
+                .singleElement()
+                .asString()
+                .contains("NO_SPACE", "50 MiB of shop.", "beside 50 MiB of other streams", "free at least");
+        receiver.tell(new StreamStore.Abort("other", PEER, 0, false));
+        receiver.tell(new StreamStore.Abort("plan", PEER, 0, false));
+
+        assertThat(begin(receiver, new ReceiveId("third", PEER, 0, TABLE), 50 << 20))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theDeliveredBytesOfAStreamAreNotCountedAsIncoming(Kind kind) {
+        var source = source(kind);
+        var receiver = smallReceiver(kind, 100 << 20);
+        var files = select(source, ALL);
+        var first = files.getFirst();
+        assertThat(begin(receiver, RECEIVING, first.bytes() + files.getLast().bytes()))
+                .isEmpty();
+
+        copy(source, first, receiver, 0);
+        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, first.sections(), first.data(), replyTo));
+        copy(source, files.getLast(), receiver, 1);
+
+        assertThat(begin(receiver, new ReceiveId("other", PEER, 0, TABLE), 1L << 30))
+                .singleElement()
+                .asString()
+                .doesNotContainPattern("beside .*[KM]iB of other");
     }
 
     @ParameterizedTest

@@ -42,8 +42,10 @@ record OpenTasks(
                     .sum();
             long bytes =
                     table.getValue().stream().mapToLong(StreamableFile::bytes).sum();
-            summaries.add(
-                    new Summary(table.getKey(), components, bytes, incomplete.getOrDefault(table.getKey(), List.of())));
+            long stored =
+                    table.getValue().stream().mapToLong(StreamableFile::stored).sum();
+            summaries.add(new Summary(
+                    table.getKey(), components, bytes, stored, incomplete.getOrDefault(table.getKey(), List.of())));
         }
         return summaries;
     }

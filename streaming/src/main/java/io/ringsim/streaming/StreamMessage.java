@@ -196,11 +196,12 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     /**
      * The number and total size of the files that one end will send for a table.
      *
+     * @param stored the estimated size of the files on the receiver's disk
      * @param incomplete the requested ranges in which that end lacks data of the table
      */
-    record Summary(TableId table, int files, long bytes, List<TokenRange> incomplete) {
+    record Summary(TableId table, int files, long bytes, long stored, List<TokenRange> incomplete) {
         public Summary(TableId table, int files, long bytes) {
-            this(table, files, bytes, List.of());
+            this(table, files, bytes, bytes, List.of());
         }
 
         boolean isIncomplete() {

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -307,7 +308,10 @@ final class StreamSession implements Handshake.Session {
 
     private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int taskIndex) {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
-        setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
+        var self = context.getSelf();
+        var action = "receive on " + setup.wire().self();
+        Consumer<StreamStore.IoFailed> onRejected = failure -> self.tell(ContentFailed.cannot(action, failure));
+        setup.store().tell(new StreamStore.Begin(id, summary.bytes(), summary.stored(), Optional.of(onRejected)));
         var task = ReceiveTask.create(id, summary.files(), summary.incomplete(), setup.store(), context.getSelf());
         return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }

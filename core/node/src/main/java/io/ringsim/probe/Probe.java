@@ -145,6 +145,7 @@ public enum Probe {
     FILE_RETRIED("a file is sent again"),
     FILE_RETRIED_FROM_OFFSET("a file is sent again from an offset"),
     FILE_NOT_STORED("a received file cannot be stored"),
+    STREAM_DOES_NOT_FIT("a receiver rejects a stream, because its disk is too small"),
     FILES_ABANDONED("complete files are deleted, because their session has failed"),
     STREAMED_TABLE_DROPPED("a table is dropped or truncated while its files are received"),
     SESSION_FAILED_PREPARING("a stream session fails before it sends or receives files"),

@@ -126,6 +126,13 @@ public enum Improvement {
      * <p>The session fails, and with it the operation.
      */
     STREAMS_SURVIVE_SCHEMA_CHANGES,
+
+    /**
+     * A receiver rejects a stream session that does not fit on its disk beside the other sessions.
+     *
+     * <p>The session runs until the disk is full. 5.0 checks the space, which is modelled for size-only tables.
+     */
+    REJECTS_OVERSIZED_STREAMS,
     /**
      * No tombstone is purged while older data may still arrive by streaming.
      *

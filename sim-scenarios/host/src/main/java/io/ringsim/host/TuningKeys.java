@@ -30,7 +30,8 @@ final class TuningKeys {
         var tuning = defaults(profile)
                 .with(profile.withImprovements(engine())
                         .withSalvagesCorruptTables(true)
-                        .withMarksSyncedPosition(true));
+                        .withMarksSyncedPosition(true)
+                        .withRejectsOversizedStreams(true));
         for (var setting : SettingTable.ofRealNodes()) {
             tuning = readSetting(setting, tuning, profile);
             if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {

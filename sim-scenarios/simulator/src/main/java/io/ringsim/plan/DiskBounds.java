@@ -47,7 +47,7 @@ final class DiskBounds {
      */
     private static final int LARGEST_COPIES = 4;
 
-    /** The share of the free space that Cassandra 5.0 lets streams and compactions use. */
+    /** The share of the free space that Cassandra 5.0 and profile ringsim let streams use. */
     private static final double USABLE_SPACE = 0.95;
 
     /** With fitted tokens, the bounds are this many standard deviations of the size of randomly placed ranges. */
@@ -127,7 +127,8 @@ final class DiskBounds {
         this.isSplitUnknown = unknowns.contains(TABLE_SIZES) && (tables.size() > 1 || unknowns.contains(COMPACTION));
         this.hasWrites =
                 tables.stream().anyMatch(table -> table.traffic().writes().peak() > 0);
-        this.usableSpace = RingSettings.of(scenario.profile()).storage().checksStreamSpace() ? USABLE_SPACE : 1;
+        var storage = RingSettings.of(scenario.profile()).storage();
+        this.usableSpace = storage.checksStreamSpace() || storage.rejectsOversizedStreams() ? USABLE_SPACE : 1;
         this.isExact = missingInputs().isEmpty() && ring.contradictions().isEmpty();
         this.lacksLoads = unknowns.contains(LOADS) && sum(run.initialBytes().values()) == 0;
     }

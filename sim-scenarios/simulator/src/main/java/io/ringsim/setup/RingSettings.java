@@ -95,7 +95,8 @@ public record RingSettings(
         var defaults = StorageSettings.defaults();
         return defaults.withModel(defaults.model().withEntireSSTables(profile.streamsEntireSSTables()))
                 .withCleanupBytesPerSecond(profile.compactionThroughput())
-                .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0));
+                .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0))
+                .withRejectsOversizedStreams(profile.has(Improvement.REJECTS_OVERSIZED_STREAMS));
     }
 
     /** {@return the settings of topology operations, such as the ring delay} */

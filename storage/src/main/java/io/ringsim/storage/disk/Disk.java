@@ -2,7 +2,9 @@ package io.ringsim.storage.disk;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The file system of one node. Paths are relative to the node's directory and use {@code /} as the separator.
@@ -68,6 +70,11 @@ public interface Disk {
     /** Returns the free space where the next SSTable would be written, in bytes. */
     default long freeBytesForSSTable() throws IOException {
         return freeBytes();
+    }
+
+    /** Returns the free space of each file system that takes SSTables. The keys only tell the file systems apart. */
+    default Map<Object, Long> freeBytesByVolume() throws IOException {
+        return Collections.singletonMap(this, freeBytes());
     }
 
     /**

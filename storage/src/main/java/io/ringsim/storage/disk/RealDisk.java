@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -256,6 +257,11 @@ public final class RealDisk implements Disk {
         } catch (IOException cause) {
             throw translateFailure(root.toString(), cause);
         }
+    }
+
+    @Override
+    public Map<Object, Long> freeBytesByVolume() throws IOException {
+        return Collections.singletonMap(Files.getFileStore(root), freeBytes());
     }
 
     @Override

@@ -31,6 +31,8 @@ import org.immutables.value.Value;
  *     otherwise it stays quarantined (default true)
  * @param marksSyncedPosition whether the fsynced position of the commit log is recorded beside its segments, so that
  *     replay can tell damage to the newest entries from a torn write (default true)
+ * @param rejectsOversizedStreams whether an incoming stream is rejected at its start if it does not fit on the disk
+ *     beside the other streams (default true)
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
@@ -50,6 +52,7 @@ public record EngineSettings(
         boolean purgesAfterRepair,
         boolean salvagesCorruptTables,
         boolean marksSyncedPosition,
+        boolean rejectsOversizedStreams,
         AutoSnapshot autoSnapshot,
         ResourceLimits limits)
         implements WithEngineSettings {
@@ -108,6 +111,7 @@ public record EngineSettings(
                 /* purgesAfterRepair= */ true,
                 /* salvagesCorruptTables= */ true,
                 /* marksSyncedPosition= */ true,
+                /* rejectsOversizedStreams= */ true,
                 AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }

@@ -7,7 +7,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -163,6 +165,15 @@ public final class MultiDirectoryDisk implements Disk {
             mostFreeBytes = Math.max(mostFreeBytes, disk.freeBytes());
         }
         return mostFreeBytes;
+    }
+
+    @Override
+    public Map<Object, Long> freeBytesByVolume() throws IOException {
+        var volumes = new LinkedHashMap<Object, Long>();
+        for (var disk : data) {
+            volumes.putAll(disk.freeBytesByVolume());
+        }
+        return volumes;
     }
 
     @Override

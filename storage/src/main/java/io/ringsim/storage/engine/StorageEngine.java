@@ -283,6 +283,17 @@ public final class StorageEngine implements Closeable {
         return settings.streamsSurviveSchemaChanges();
     }
 
+    public boolean rejectsOversizedStreams() {
+        return settings.rejectsOversizedStreams();
+    }
+
+    /** Returns the free space of all data directories, in bytes. Blocks on the disk. */
+    public long freeBytesForStreams() throws IOException {
+        return context.disk().freeBytesByVolume().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
     public boolean isClosed() {
         return writePath.isStopped();
     }

@@ -280,7 +280,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
-        disk.beginStream(begin.id(), begin.bytes());
+        if (!settings.rejectsOversizedStreams()) {
+            disk.beginStream(begin.id(), begin.bytes());
+        } else if (!begin.rejectIfTooLarge(disk.incoming().outstandingBytes(), disk.freeBytes())) {
+            disk.beginStream(begin.id(), begin.stored());
+        }
         return this;
     }
 

@@ -20,6 +20,7 @@ import org.immutables.value.Value;
  * @param capacities the capacities in bytes of the nodes whose disks differ
  * @param cleanupBytesPerSecond the throttle of cleanups and compactions ({@code compaction_throughput}); 0 for no limit
  * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
+ * @param rejectsOversizedStreams whether such a stream is rejected as by a store with rows, before any of its data is sent
  */
 @Value.Builder
 @CopyStyle
@@ -31,7 +32,8 @@ public record StorageSettings(
         long capacity,
         SortedMap<NodeId, Long> capacities,
         long cleanupBytesPerSecond,
-        boolean checksStreamSpace)
+        boolean checksStreamSpace,
+        boolean rejectsOversizedStreams)
         implements WithStorageSettings {
     /** The default of {@code max_space_usable_for_compactions_in_percentage}. */
     static final int USABLE_PERCENT = 95;
@@ -65,7 +67,8 @@ public record StorageSettings(
                 /* capacity= */ Long.MAX_VALUE,
                 /* capacities= */ new TreeMap<>(),
                 /* cleanupBytesPerSecond= */ 64L << 20,
-                /* checksStreamSpace= */ false);
+                /* checksStreamSpace= */ false,
+                /* rejectsOversizedStreams= */ false);
     }
 
     /**

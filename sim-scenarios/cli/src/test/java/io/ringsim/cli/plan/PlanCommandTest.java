@@ -180,7 +180,8 @@ class PlanCommandTest {
         var plan = CommandResult.piped(text, "plan", "decommission", "--ring", "-", "--node", "n4", "-F", "json")
                 .json();
 
-        assertThat(plan.get("reason").asText()).contains("n1 reported: cannot write: No space left on device");
+        assertThat(plan.get("reason").asText())
+                .contains("cannot receive on n1: Not enough disk space for 700 MiB", "with 324 MiB free");
         assertThat(plan.get("warnings").toString()).contains("n1 has no room for the ", ", on a disk of 1 GiB");
     }
 

@@ -105,6 +105,7 @@ public enum Profile {
                 .withPurgesAfterRepair(has(Improvement.PURGES_AFTER_REPAIR))
                 .withSalvagesCorruptTables(has(Improvement.SALVAGES_CORRUPT_TABLES))
                 .withMarksSyncedPosition(has(Improvement.MARKS_SYNCED_POSITION))
+                .withRejectsOversizedStreams(has(Improvement.REJECTS_OVERSIZED_STREAMS))
                 .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
     }
 
