@@ -64,7 +64,6 @@ final class RecoveredLog implements CommitLogAccess {
                 table -> tables.find(table).flatMap(this::flushedPositions),
                 (mutation, position) -> apply(mutation, position, disk, tables, settings));
         report.torn().forEach(region -> LOG.info("ignoring a torn write: {}", region));
-        report.corrupt().forEach(region -> LOG.warn("skipping acknowledged writes, so repair this node: {}", region));
         var openLog = CommitLog.open(disk, directory, settings.commitLog(), highestKnownPosition(tables), writeBehind);
         openLog.setSegmentInUseCheck(segment -> tables.all().stream().anyMatch(store -> store.needsSegment(segment)));
         log = openLog;
