@@ -6,6 +6,7 @@ import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +30,9 @@ public final class MissingData {
             } else if (isTable(path) && TableStore.isOlder(disk, path, partitioner, entry.getValue())) {
                 problems.put(path, "is an older copy");
             }
+        }
+        if (hasLostRecord(disk)) {
+            return new TreeMap<>(Map.of(NodeRecordFile.NAME, MISSING));
         }
         if (problems.isEmpty()) {
             return problems;
@@ -66,6 +70,12 @@ public final class MissingData {
         } else {
             Inventory.write(disk, vanished);
         }
+    }
+
+    /** A node saves its record before it stores any row, and deletes the record only after the inventory. */
+    private static boolean hasLostRecord(Disk disk) throws IOException {
+        return Inventory.read(disk).keySet().stream().anyMatch(MissingData::isTable)
+                && !disk.exists(NodeRecordFile.NAME);
     }
 
     private static boolean isTable(String path) {

@@ -105,6 +105,7 @@ public enum Assertion {
     FILL_INTERSECTS_QUORUMS(
             "storage",
             "A range is filled from complete replicas that intersect every quorum, or by a forced repair with all replicas"),
+    PURGE_SPARES_INCOMPLETE_RANGES("storage", "No tombstone is purged in an incomplete range"),
     SALVAGE_ACCOUNTS_FOR_PARTITIONS("storage", "A salvage that drops a partition records a lost range"),
     PURGE_AWAITS_GC_GRACE("storage", "A tombstone is purged only after gc_grace_seconds"),
     RECORDED_REPAIR_HAD_ALL_REPLICAS("storage", "Only a repair with all replicas of a range is recorded"),

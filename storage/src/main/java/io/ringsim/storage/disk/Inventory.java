@@ -1,8 +1,10 @@
 package io.ringsim.storage.disk;
 
+import io.ringsim.data.Bytes;
 import io.ringsim.runtime.disk.DiskPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -17,13 +19,18 @@ import org.jspecify.annotations.Nullable;
  * If the file does not exist when a store opens, the store keeps no list. Thread-safe.
  */
 public final class Inventory {
-    /** The name of the file in the node's directory. Each line has a version, which never decreases, and a path. */
+    /**
+     * The name of the file in the node's directory. Each line has a version, which never decreases, and a path. Since
+     * format 3, a first line has the checksum of the others.
+     */
     public static final String NAME = "inventory";
 
     /** The instance for a disk without an inventory file. It ignores all changes. */
     private static final Inventory NONE = new Inventory(/* disk= */ null, new TreeMap<>());
 
     private static final Pattern LINE = Pattern.compile("(\\d{1,18}) (.+)");
+    private static final String CHECKSUM = "crc=";
+    private static final String REMEDY = "check that no other file of the node is missing, and delete it";
     private static final int MAX_BYTES = 16 << 20;
 
     private final @Nullable Disk disk;
@@ -60,13 +67,20 @@ public final class Inventory {
         var versions = new TreeMap<String, Long>();
         if (disk.exists(NAME)) {
             var text = new String(
-                    WholeFiles.read(disk, NAME, /* minBytes= */ 0, MAX_BYTES, "delete it"), StandardCharsets.UTF_8);
+                    WholeFiles.read(disk, NAME, /* minBytes= */ 0, MAX_BYTES, REMEDY), StandardCharsets.UTF_8);
+            if (text.startsWith(CHECKSUM) && !text.equals(withChecksum(text.substring(text.indexOf('\n') + 1)))) {
+                throw new CorruptFileException(NAME, 0, "checksum mismatch", REMEDY);
+            }
             var line = LINE.matcher(text);
             while (line.find()) {
                 versions.put(line.group(2), Long.parseLong(line.group(1)));
             }
         }
         return versions;
+    }
+
+    private static String withChecksum(String lines) {
+        return CHECKSUM + HexFormat.of().toHexDigits(Bytes.utf8(lines).crc32c()) + "\n" + lines;
     }
 
     /** Replaces the entries below a directory. Blocks until a change is durable. */
@@ -93,7 +107,7 @@ public final class Inventory {
         versions.forEach(
                 (path, version) -> text.append(version).append(' ').append(path).append('\n'));
         try {
-            WholeFiles.replace(disk, NAME, text.toString().getBytes(StandardCharsets.UTF_8));
+            WholeFiles.replace(disk, NAME, withChecksum(text.toString()).getBytes(StandardCharsets.UTF_8));
             return true;
         } catch (NoSpaceLeftException full) {
             delete(disk);

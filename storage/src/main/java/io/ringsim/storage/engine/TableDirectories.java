@@ -2,6 +2,7 @@ package io.ringsim.storage.engine;
 
 import io.ringsim.data.TableId;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -87,7 +88,8 @@ public final class TableDirectories {
     private static boolean hasOnlyManifests(Disk disk, String directory) throws IOException {
         for (var name : disk.list(directory)) {
             boolean isDirectory = name.endsWith("/");
-            boolean hasNoData = isDirectory ? hasOnlyManifests(disk, child(directory, name)) : name.equals("manifest");
+            boolean hasNoData =
+                    isDirectory ? hasOnlyManifests(disk, child(directory, name)) : TableStore.isManifest(name);
             if (!hasNoData) {
                 return false;
             }

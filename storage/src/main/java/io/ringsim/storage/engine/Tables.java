@@ -87,7 +87,11 @@ public final class Tables {
                     keyspace.name(),
                     new PurgeBounds.Replication(entry.hasOneReplica(keyspace.replication()), lossSeconds));
         }
-        context.replication().set(keyspace -> byKeyspace.getOrDefault(keyspace, PurgeBounds.Replication.LOCAL));
+        setReplication(keyspace -> byKeyspace.getOrDefault(keyspace, PurgeBounds.Replication.LOCAL));
+    }
+
+    void setReplication(Function<String, PurgeBounds.Replication> byKeyspace) {
+        context.replication().set(byKeyspace);
     }
 
     public Optional<TableStore> find(TableId id) {

@@ -21,7 +21,16 @@ public record SSTableId(long generation) implements Comparable<SSTableId> {
 
     /** Returns the file name of a component. */
     public String fileName(Component component) {
-        return Header.VERSION + "-" + generation + "-big-" + component.suffix();
+        return prefix() + component.suffix();
+    }
+
+    /** Returns the shell pattern that matches all files of the SSTable. */
+    public String filePattern() {
+        return prefix() + "*";
+    }
+
+    private String prefix() {
+        return Header.VERSION + "-" + generation + "-big-";
     }
 
     /** Returns the file name that a component has while it is being written. */
@@ -67,7 +76,7 @@ public record SSTableId(long generation) implements Comparable<SSTableId> {
     }
 
     /** Returns true if the name is the temporary name of a component. */
-    static boolean isTemporary(String name) {
+    public static boolean isTemporary(String name) {
         return name.endsWith(TEMPORARY)
                 && parse(name.substring(0, name.length() - TEMPORARY.length())).isPresent();
     }

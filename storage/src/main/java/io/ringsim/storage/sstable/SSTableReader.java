@@ -99,6 +99,12 @@ public final class SSTableReader {
         return files.statistics().content();
     }
 
+    /** Returns the CRC-32 of the data, which tells the SSTable from another one of the same generation. */
+    public long digest() {
+        return Integer.toUnsignedLong(
+                files.statistics().part(Component.DATA).orElseThrow().checksum());
+    }
+
     public Key first() {
         return files.statistics().first();
     }

@@ -235,7 +235,12 @@ final class CompactionTask implements Closeable {
         // Read before the rule is computed. A concurrent write can only lower the rule's timestamp, so the rule still
         // passes the assertion.
         long oldestTimestamp = view.oldestTimestamp(key, inputs);
+        var incomplete = store.incomplete();
         var purge = purgeRule(key);
+        boolean keepsAll = purge.gcBefore() == Long.MIN_VALUE;
+        boolean sparesIncomplete =
+                keepsAll || !incomplete.contains(key.token()) || !incomplete.equals(store.incomplete());
+        Assertion.PURGE_SPARES_INCOMPLETE_RANGES.require(sparesIncomplete, "%s of %s got %s", key, table.id(), purge);
         long graceStart = purge.nowSeconds() - table.gcGrace().toSeconds();
         boolean respectsGcGrace = purge.gcBefore() <= graceStart || !table.equals(store.table());
         Assertion.PURGE_AWAITS_GC_GRACE.require(respectsGcGrace, "%s of %s got %s", key, table.id(), purge);

@@ -70,9 +70,11 @@ final class Compactions {
         List<SSTableReader> sstables;
         synchronized (this) {
             // Exclude SSTables that have no live data. A compaction would write their old copies to a new SSTable of
-            // the same kind, which the strategy could select again, forever.
+            // the same kind, which the strategy could select again, forever. A lost manifest that returns must still
+            // find its SSTables.
             var idle = store.view().sstables().stream()
                     .filter(sstable -> isIdle(sstable)
+                            && !store.incomplete().awaitsManifestOf(sstable.id())
                             && !sstable.liveParts(store.wholeRing()).isEmpty())
                     .toList();
             sstables = context.currentCompaction().strategy().selectNext(idle, SSTableReader::onDiskBytes);

@@ -34,10 +34,7 @@ public final class Fill {
 
     /** Durably records that the table lacks data in the ranges. Does nothing if the table is dropped. */
     public void markIncomplete(List<TokenRange> ranges) throws IOException {
-        store.availability()
-                .runUnlessDropped(
-                        () -> store.changeIncomplete(old -> old.withLoss(ranges, store.nowSeconds())),
-                        /* fallback= */ false);
+        store.markIncomplete(Loss.Cause.OTHER, ranges);
     }
 
     /** Returns what a repair of the ranges must know of the table. Does not use the disk. */

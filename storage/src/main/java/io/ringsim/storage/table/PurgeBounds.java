@@ -60,7 +60,7 @@ public final class PurgeBounds {
         return store.table().gcGrace().toSeconds();
     }
 
-    private Replication replication() {
+    Replication replication() {
         return requireNonNull(context.replication().get())
                 .apply(store.table().id().keyspace());
     }
@@ -82,8 +82,11 @@ public final class PurgeBounds {
                 || replication().equals(Replication.LOCAL);
     }
 
-    /** Returns the time before which the tombstones of a token may be purged. */
+    /** Returns the time before which the tombstones of a token may be purged. A lost file may have data that they shadow. */
     long gcBefore(Token token, long now) {
+        if (store.incomplete().contains(token)) {
+            return KEEP_ALL;
+        }
         return needsNoRepair() ? now - gcGraceSeconds() : gcBefore(times().at(token), now);
     }
 
@@ -120,6 +123,9 @@ public final class PurgeBounds {
 
     /** Returns whether an SSTable has no partition in a range that still needs its tombstones. May read its index. */
     boolean releases(SSTableReader sstable, long now) throws IOException {
+        if (Selection.Part.of(sstable, store.incomplete().ranges()).isPresent()) {
+            return false;
+        }
         if (needsNoRepair()) {
             return true;
         }

@@ -5,10 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.AssertionFailedException;
-import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.sstable.Component;
@@ -19,28 +17,38 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The SSTables of one table on disk. The {@link Manifest} lists the live SSTables; all other SSTable files are
- * left over from unfinished or replaced SSTables, and are deleted when the table is opened.
+ * The SSTables of one table on disk. The {@link Manifest} lists the live SSTables; all others are
+ * {@link UnlistedFiles}.
  */
 final class SSTables {
     private static final Logger LOG = LoggerFactory.getLogger(SSTables.class);
 
-    /** The subdirectory for the corrupt SSTables whose lost ranges are not filled yet. */
-    private static final String SET_ASIDE = "corrupt";
-
     private final Disk disk;
     private final String directory;
+    private final String manifestName;
+    private final UnlistedFiles unlisted;
     private final AtomicLong nextGeneration;
+
+    /** The first generation that was issued after the latest manifest. */
+    private long firstUnrecorded;
+
+    /** The leftovers whose deletion the latest manifest has made durable. */
+    private List<SSTableId> deletedIds = List.of();
+
+    /** The listed SSTables whose files are intact, but belong to another SSTable. */
+    private final List<SSTableId> foreignIds = new ArrayList<>();
+
     /** The SSTables that are not live, but that the manifest on disk may list because its replacement failed. */
     private final List<SSTableId> possiblyListedIds = new ArrayList<>();
 
@@ -52,19 +60,22 @@ final class SSTables {
     /** Whether {@link #manifest} is a substitute for a lost one, and has not been written yet. */
     private volatile boolean isManifestLost;
 
-    private SSTables(Disk disk, String directory, Manifest manifest, List<String> fileNames) {
+    private SSTables(Disk disk, String directory, String manifestName, Manifest manifest, List<String> fileNames) {
         this.indexDirectories = IndexDirectories.findAll(directory, fileNames);
         this.disk = disk;
         this.directory = directory;
+        this.manifestName = manifestName;
+        this.unlisted = new UnlistedFiles(disk, directory);
         this.manifest = manifest;
         this.nextGeneration = new AtomicLong(fileNames.stream()
                 .flatMap(name -> SSTableId.ofAnyFile(name).stream())
                 .mapToLong(id -> id.generation() + 1)
                 .reduce(manifest.nextGeneration(), Math::max));
+        this.firstUnrecorded = nextGeneration.get();
     }
 
     /**
-     * Reads the manifest, or creates it in a new directory, and deletes the SSTable files that it does not list. Changes
+     * Reads the manifest, or creates it in a new directory, and {@linkplain UnlistedFiles#tidy tidies} the directory. Changes
      * nothing in a directory that has lost a file.
      *
      * @param knownVersion the {@linkplain TableStore#version version} that the table is known to have reached, or 0
@@ -73,66 +84,55 @@ final class SSTables {
         var disk = context.disk();
         var fileNames = disk.list(directory);
         var completeIds = SSTableFiles.completeIds(fileNames);
-        Optional<Manifest> storedManifest;
+        var storedName = Manifest.namesIn(fileNames).stream().findFirst();
+        var name = storedName.orElse(Manifest.NAME);
+        var manifest = Manifest.EMPTY;
         try {
-            storedManifest =
-                    Manifest.read(disk, directory, context.partitioner().minimum());
-        } catch (CorruptFileException corrupt) {
-            return withoutManifest(context, directory, knownVersion, corrupt);
-        }
-        if (storedManifest.isEmpty() && (knownVersion > 0 || !completeIds.isEmpty())) {
-            return withoutManifest(
-                    context,
-                    directory,
-                    knownVersion,
-                    missingFile(directory + "/manifest", "although the table had SSTables"));
-        }
-        var manifest = storedManifest.orElse(Manifest.EMPTY);
-        if (!completeIds.containsAll(manifest.sstables())) {
-            return new SSTables(disk, directory, manifest, fileNames);
-        }
-        if (storedManifest.isPresent()) {
-            // The previous process may have ended after it renamed the manifest, but before it fsynced the directory.
-            // The manifest must be durable before the files that it does not list are deleted.
-            disk.syncDirectory(directory);
-        }
-        SSTableFiles.cleanTemporary(disk, directory);
-        Manifest.cleanTemporary(disk, directory);
-        if (storedManifest.isEmpty()) {
-            manifest.prepare(disk, directory);
-            Manifest.publish(disk, directory);
-        }
-        deleteOrphans(disk, directory, completeIds, manifest);
-
-        return new SSTables(disk, directory, manifest, fileNames);
-    }
-
-    private static void deleteOrphans(Disk disk, String directory, List<SSTableId> completeIds, Manifest manifest)
-            throws IOException {
-        for (var id : completeIds) {
-            if (!manifest.sstables().contains(id)) {
-                Probe.ORPHAN_SSTABLE_DELETED.reach();
-                SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
+            if (storedName.isPresent()) {
+                manifest = Manifest.readFile(
+                        disk, directory + "/" + name, context.partitioner().minimum());
+            } else if (knownVersion > 0 || !completeIds.isEmpty()) {
+                throw missingFile(directory + "/" + name, "although the table had SSTables");
             }
+        } catch (CorruptFileException lost) {
+            var sstables = new SSTables(
+                    disk,
+                    directory,
+                    Manifest.substituteName(name, context.nowSeconds()),
+                    substitute(context, completeIds, knownVersion),
+                    fileNames);
+            sstables.corruption = lost;
+            sstables.isManifestLost = true;
+            return sstables;
         }
+
+        var sstables = new SSTables(disk, directory, name, manifest, fileNames);
+        if (completeIds.containsAll(manifest.sstables())) {
+            if (storedName.isPresent()) {
+                // The previous process may have ended after it renamed the manifest, but before it fsynced the
+                // directory.
+                // The manifest must be durable before the files that it does not list are deleted.
+                disk.syncDirectory(directory);
+            } else {
+                manifest.prepare(disk, directory);
+                Manifest.publish(disk, directory, name);
+            }
+            sstables.unlisted.tidy(manifest, fileNames);
+        }
+        return sstables;
     }
 
-    /** Returns all SSTables of the directory. Some may be missing or outdated, so the table is incomplete everywhere. */
-    private static SSTables withoutManifest(
-            TableContext context, String directory, long knownVersion, CorruptFileException cause) throws IOException {
-        var fileNames = context.disk().list(directory);
+    /** Lists all SSTables of the directory. Some may be missing or outdated, so the table is incomplete everywhere. */
+    private static Manifest substitute(TableContext context, List<SSTableId> completeIds, long knownVersion) {
         var minimum = context.partitioner().minimum();
-        var substitute = new Manifest(
-                SSTableFiles.completeIds(fileNames),
-                CommitLogPosition.NONE,
-                Math.max(1, knownVersion),
-                Collections.emptySortedMap(),
-                IncompleteRanges.NONE.withLoss(List.of(new TokenRange(minimum, minimum)), context.nowSeconds()),
-                RepairTimes.NONE);
-        var sstables = new SSTables(context.disk(), directory, substitute, fileNames);
-        sstables.corruption = cause;
-        sstables.isManifestLost = true;
-        return sstables;
+        long next = Math.max(
+                knownVersion, completeIds.isEmpty() ? 1 : completeIds.getLast().generation() + 1);
+        var cause = new Loss.Cause(Loss.Kind.MANIFEST, next, Manifest.NO_DIGEST);
+        var everything = List.of(new TokenRange(minimum, minimum));
+        return Manifest.EMPTY
+                .withSstables(completeIds)
+                .withNextGeneration(next)
+                .withIncomplete(IncompleteRanges.NONE.withLoss(cause, everything, context.nowSeconds()));
     }
 
     private static CorruptFileException missingFile(String path, String explanation) {
@@ -149,6 +149,11 @@ final class SSTables {
         for (var id : manifest.sstables()) {
             try {
                 var sstable = SSTableReader.open(disk, directory, id, table, partitioner);
+                if (!manifest.lists(sstable)) {
+                    sstable.release();
+                    foreignIds.add(id);
+                    throw missingFile(sstable.toString(), "and another SSTable has its name");
+                }
                 sstable.setOldCopy(manifest.oldCopyOf(id));
                 readers.add(sstable);
             } catch (CorruptFileException corrupt) {
@@ -169,6 +174,14 @@ final class SSTables {
         return Optional.ofNullable(corruption);
     }
 
+    boolean isForeign(SSTableId id) {
+        return foreignIds.contains(id);
+    }
+
+    UnlistedFiles unlisted() {
+        return unlisted;
+    }
+
     boolean isManifestLost() {
         return isManifestLost;
     }
@@ -184,6 +197,22 @@ final class SSTables {
 
     SSTableId nextId() {
         return new SSTableId(nextGeneration.getAndIncrement());
+    }
+
+    /** Returns the id for a new SSTable of the table, which a start will know as a leftover unless a manifest lists it. */
+    SSTableId reserveId() throws IOException {
+        var id = nextId();
+        if (id.generation() >= manifest.nextGeneration() && !manifest.reserves(id)) {
+            replace(List.of(), List.of(), UnaryOperator.identity());
+        }
+        return id;
+    }
+
+    /** Issues no generation below the given one, because a returned manifest has used them. */
+    synchronized void skipTo(long generation) {
+        if (nextGeneration.getAndAccumulate(generation, Math::max) < generation) {
+            firstUnrecorded = generation;
+        }
     }
 
     /** Returns the directories of secondary indexes that existed when the table was opened. */
@@ -205,15 +234,27 @@ final class SSTables {
         for (var sstable : added) {
             Assertion.LISTED_SSTABLES_ARE_DURABLE.require(!sstable.isUnsynced(), "%s is unsynced", sstable);
         }
-        var next = change.apply(manifest.withReplaced(ids(removed), added)).withNextGeneration(nextGeneration.get());
+        long firstUnused = nextGeneration.get();
+        var leftovers = new TreeSet<>(manifest.leftovers());
+        deletedIds.forEach(leftovers::remove);
+        var deleted = new ArrayList<>(leftovers);
+        if (!deleted.isEmpty()) {
+            deleted.removeAll(UnlistedFiles.idsIn(disk.list(directory)));
+        }
+        LongStream.range(firstUnrecorded, firstUnused).mapToObj(SSTableId::new).forEach(leftovers::add);
+
+        var next = change.apply(manifest.withLeftovers(leftovers).withReplaced(ids(removed), added))
+                .withNextGeneration(firstUnused);
         next.prepare(disk, directory);
         try {
-            Manifest.publish(disk, directory);
+            Manifest.publish(disk, directory, manifestName);
         } catch (IOException | AssertionFailedException failure) {
-            possiblyListedIds.addAll(ids(added));
+            ids(added).stream().filter(id -> !manifest.incomplete().hasLost(id)).forEach(possiblyListedIds::add);
             throw failure;
         }
         manifest = next;
+        firstUnrecorded = firstUnused;
+        deletedIds = deleted;
         isManifestLost = false;
         possiblyListedIds.forEach(this::delete);
         possiblyListedIds.clear();
@@ -221,10 +262,10 @@ final class SSTables {
 
     /**
      * Releases an SSTable that did not become live, and deletes its files. If the manifest on disk may list the
-     * SSTable, the files remain until the next manifest is durable.
+     * SSTable, the files remain until the next manifest is durable. Those of a returned SSTable always remain.
      */
     synchronized void abandon(SSTableReader sstable) {
-        if (!possiblyListedIds.contains(sstable.id())) {
+        if (!possiblyListedIds.contains(sstable.id()) && !manifest.incomplete().hasLost(sstable.id())) {
             markObsolete(sstable);
         }
         sstable.release();
@@ -238,27 +279,9 @@ final class SSTables {
         }
     }
 
-    /** Durably links the files of an SSTable into a subdirectory, which keeps them after the SSTable is deleted. */
-    void linkAside(SSTableId id) throws IOException {
-        var target = directory + "/" + SET_ASIDE;
-        for (var component : Component.values()) {
-            var name = "/" + id.fileName(component);
-            if (disk.exists(directory + name) && !disk.exists(target + name)) {
-                disk.link(directory + name, target + name);
-            }
-        }
-        if (disk.exists(target)) {
-            disk.syncDirectory(target);
-        }
-    }
-
-    /** Deletes the files that {@link #linkAside} has kept. */
+    /** Deletes the corrupt files that a salvage has kept. */
     void deleteLinkedAside() throws IOException {
-        var target = directory + "/" + SET_ASIDE;
-        for (var name : disk.list(target)) {
-            disk.delete(target + "/" + name);
-        }
-        disk.delete(target);
+        unlisted.deleteLinkedAside();
     }
 
     /** Deletes an SSTable that is not open. A failure is only logged. */

@@ -3,7 +3,6 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Amounts;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableOrigin;
@@ -30,6 +29,9 @@ public final class Salvage {
     private final TableContext context;
     private final SSTables sstables;
 
+    /** Whether the files that were put back before this start are still to be used. */
+    private volatile boolean mayHaveReturnedFiles;
+
     Salvage(TableStore store, TableContext context, SSTables sstables) {
         this.store = store;
         this.context = context;
@@ -43,7 +45,8 @@ public final class Salvage {
         } catch (IOException failure) {
             context.work().recordFailure(failure); // the salvage repeats the step
         }
-        if (store.quarantineCause().isPresent() || !localLosses().isEmpty()) {
+        mayHaveReturnedFiles = !store.incomplete().losses().isEmpty();
+        if (store.quarantineCause().isPresent() || mayHaveReturnedFiles) {
             maybeStart();
         }
     }
@@ -91,22 +94,37 @@ public final class Salvage {
         var cause = store.quarantineCause();
         var named = cause.flatMap(corrupt -> QuarantineMark.sstableOf(corrupt.path()));
         replaceLostManifest();
+        context.salvage().passOnLosses(store);
+        if (mayHaveReturnedFiles) {
+            var lostBefore = store.incomplete().lostRanges();
+            new ReturnedFiles(store, context, sstables).useAll();
+            context.salvage().passOnReturn(store, lostBefore);
+            mayHaveReturnedFiles = false;
+        }
         for (var id : sstables.currentManifest().sstables()) {
             boolean isSuspect = isSelected.test(id) || named.map(id::equals).orElse(cause.isPresent());
             if (isSuspect || findLive(id).isEmpty()) {
                 salvageIfCorrupt(id);
             }
         }
-        var lost = localLosses();
-        if (!lost.isEmpty()) {
-            context.salvage().onLocalLoss(store.table().id(), lost);
-            store.changeIncomplete(old -> old.without(lost));
-        }
+        context.salvage().passOnLosses(store);
         if (cause.isPresent()) {
             store.availability().endQuarantine();
             store.indexes().buildMissing();
         }
         return 0;
+    }
+
+    /** Forgets the losses of a node-local table outside the ranges, and deletes its corrupt files if none remains. */
+    void keepLossesIn(List<TokenRange> ranges) throws IOException {
+        var current = store.incomplete();
+        var kept = current.withOnlyLosses().without(TokenRange.difference(store.wholeRing(), ranges));
+        if (!kept.equals(current)) {
+            store.changeIncomplete(any -> kept);
+        }
+        if (kept.losses().isEmpty()) {
+            sstables.deleteLinkedAside();
+        }
     }
 
     private void replaceLostManifest() throws IOException {
@@ -116,10 +134,6 @@ public final class Salvage {
                     "{} has lost its manifest or its directory, and is incomplete everywhere",
                     store.table().id());
         }
-    }
-
-    private List<TokenRange> localLosses() {
-        return LocalStore.isSystemTable(store.table().id()) ? store.incomplete().ranges() : List.of();
     }
 
     /** Returns the reader of a listed SSTable, or none if it could not be opened. */
@@ -139,11 +153,14 @@ public final class Salvage {
         }
         try (var scrubber = new Scrubber(context.disk(), sstables.directory(), id, store.table(), store.partitioner());
                 var writer = store.newSSTable(scrubber.expectedPartitions())) {
-            var lost = scrubber.copyTo(writer);
-            if (!lost.isEmpty() && !LocalStore.isSystemTable(store.table().id())) {
-                sstables.linkAside(id);
+            var lost = sstables.isForeign(id) ? store.wholeRing() : scrubber.copyTo(writer);
+            if (!lost.isEmpty()) {
+                sstables.unlisted().linkAside(id);
             }
-            var copy = writer.partitions() == 0 ? List.<SSTableReader>of() : List.of(writer.finish(SSTableOrigin.NONE));
+            var origin = live.isEmpty()
+                    ? SSTableOrigin.NONE
+                    : live.getFirst().stats().origin();
+            var copy = writer.partitions() == 0 ? List.<SSTableReader>of() : List.of(writer.finish(origin));
             store.publish(live, copy, () -> store.tracker().replaceCorrupt(id, live, copy, lost, store.availability()));
             store.availability().onSalvaged(id);
             if (live.isEmpty()) {
@@ -157,7 +174,11 @@ public final class Salvage {
                     id,
                     store.table().id(),
                     Amounts.count(lost.size(), "token range"),
-                    problems.stream().map(CorruptFileException::finding).toList());
+                    problems.isEmpty()
+                            ? "another SSTable has its name"
+                            : problems.stream()
+                                    .map(CorruptFileException::finding)
+                                    .toList());
         }
     }
 }

@@ -2,10 +2,10 @@ package io.ringsim.storage.table;
 
 import static java.util.Objects.requireNonNull;
 
-import io.ringsim.data.TableId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,17 +51,41 @@ public final class SalvageContext {
     }
 
     /**
-     * Passes on the loss of a node-local table, which no repair fills. A replica that has forgotten its Paxos votes must
-     * not vote again, so their tokens become incomplete in every replicated table. A batchlog entry has a second replica.
+     * Passes on the losses of a node-local table, which no repair fills. A replica that has forgotten its Paxos votes must
+     * not vote again, so their tokens become incomplete in every table with several replicas. The only replica has no vote
+     * that another one relies on. A batchlog entry has a second replica.
      */
-    void onLocalLoss(TableId local, List<TokenRange> lost) throws IOException {
-        if (local.equals(LocalStore.HINTS.id())) {
+    void passOnLosses(TableStore table) throws IOException {
+        var id = table.table().id();
+        var incomplete = table.incomplete();
+        if (!LocalStore.isSystemTable(id) || incomplete.losses().isEmpty()) {
+            return;
+        }
+        var unfilled = new ArrayList<TokenRange>();
+        if (id.equals(LocalStore.HINTS.id())) {
             hintLosses.incrementAndGet();
-        } else if (local.equals(LocalStore.PAXOS.id())) {
-            for (var table : requireNonNull(tables)) {
-                if (!LocalStore.isSystemTable(table.table().id())) {
-                    table.fill().markIncomplete(lost);
+        } else if (id.equals(LocalStore.PAXOS.id())) {
+            for (var other : requireNonNull(tables)) {
+                if (!incomplete.ranges().isEmpty() && hasSeveralReplicas(other)) {
+                    other.markIncomplete(Loss.Cause.PAXOS_STATE, incomplete.ranges());
                 }
+                unfilled.addAll(other.incomplete().rangesOf(Loss.Cause.PAXOS_STATE));
+            }
+        }
+        table.salvage().keepLossesIn(TokenRange.normalise(unfilled));
+    }
+
+    private static boolean hasSeveralReplicas(TableStore table) {
+        return !LocalStore.isSystemTable(table.table().id())
+                && !table.purgeBounds().replication().hasOneReplica();
+    }
+
+    /** Undoes the loss of Paxos state in the other tables, where files have returned to the Paxos table. */
+    void passOnReturn(TableStore table, List<TokenRange> lostBefore) throws IOException {
+        var undone = TokenRange.difference(lostBefore, table.incomplete().lostRanges());
+        if (table.table().id().equals(LocalStore.PAXOS.id()) && !undone.isEmpty()) {
+            for (var other : requireNonNull(tables)) {
+                other.undo(Loss.Cause.PAXOS_STATE, undone);
             }
         }
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TableAvailability {
     private static final Logger LOG = LoggerFactory.getLogger(TableAvailability.class);
+    private static final int CAUSES_SHOWN = 3;
 
     /** The incomplete ranges that repairs may read, as long as the table loses no more data. */
     private record Admitted(long lossId, List<TokenRange> ranges) {}
@@ -100,11 +102,19 @@ public final class TableAvailability {
     CorruptFileException incompleteFailure(List<TokenRange> ranges) {
         return new CorruptFileException(
                 mark.directory(),
-                "table " + table + " lacks data in " + Amounts.count(ranges.size(), "token range")
-                        + ", because of a corrupt or missing file, or a removal while the node was down",
+                "table " + table + " lacks data in " + Amounts.count(ranges.size(), "token range") + ", because of "
+                        + describeLosses(),
                 "run ringsim admin repair once all replicas are up, replaced or removed, or a cleanup for ranges that the"
                         + " node no longer owns. If too few replicas are complete, restore the files, or accept the loss"
                         + " by a repair with force");
+    }
+
+    private String describeLosses() {
+        var causes = store.incomplete().losses().stream()
+                .map(loss -> loss.cause().describe(mark.directory()))
+                .toList();
+        var more = causes.size() > CAUSES_SHOWN ? " and " + (causes.size() - CAUSES_SHOWN) + " more" : "";
+        return causes.stream().limit(CAUSES_SHOWN).collect(Collectors.joining(", ", "", more));
     }
 
     List<TokenRange> admitted(IncompleteRanges incomplete) {

@@ -18,6 +18,7 @@ import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFileException;
@@ -219,6 +220,22 @@ public final class TableStore {
         return true;
     }
 
+    /** Durably records that a cause has cost data in the ranges. Does nothing if the table is dropped. */
+    void markIncomplete(Loss.Cause cause, List<TokenRange> ranges) throws IOException {
+        availability.runUnlessDropped(
+                () -> changeIncomplete(old -> old.withLoss(cause, ranges, nowSeconds())), /* fallback= */ false);
+    }
+
+    /** Durably records that a cause no longer costs data in the ranges. */
+    void undo(Loss.Cause cause, List<TokenRange> ranges) throws IOException {
+        synchronized (tracker) {
+            if (!availability.isDropped()) {
+                tracker.undo(cause, ranges);
+            }
+        }
+        clearRowCache();
+    }
+
     /**
      * Returns whether the commit log may be replayed into the table. A quarantine that can end without a restart must not
      * keep the table from its logged writes.
@@ -353,7 +370,7 @@ public final class TableStore {
         return SSTableWriter.create(
                 context.disk(),
                 sstables.directory(),
-                sstables.nextId(),
+                sstables.reserveId(),
                 table,
                 Math.max(1, expectedPartitions),
                 context.writing().withBuffers(limits().flushDataBuffer(), limits().flushIndexBuffer()));
@@ -385,7 +402,7 @@ public final class TableStore {
 
     /**
      * Returns the version of the table's data on disk, a number that grows as SSTables are added. Returns empty if the
-     * table has no SSTables, or is dropped. Without a salvage, an operator ends a quarantine by moving the directory away, so
+     * table has nothing to lose, or is dropped. Without a salvage, an operator ends a quarantine by moving the directory away, so
      * the result is empty then too.
      */
     public OptionalLong version() {
@@ -393,8 +410,15 @@ public final class TableStore {
         boolean mayBeMoved = quarantineCause().isPresent() && !context.salvage().isEnabled();
         boolean hadSSTables = !manifest.sstables().isEmpty()
                 || !manifest.incomplete().ranges().isEmpty();
-        boolean hasData = hadSSTables && !mayBeMoved && !availability.isDropped();
+        // Only its directory or this version makes a start replay the commit log into a system table.
+        boolean isSalvagedSystemTable = context.salvage().isEnabled() && LocalStore.isSystemTable(table.id());
+        boolean hasData = (hadSSTables || isSalvagedSystemTable) && !mayBeMoved && !availability.isDropped();
         return hasData ? OptionalLong.of(manifest.nextGeneration()) : OptionalLong.empty();
+    }
+
+    /** Returns whether a file name is that of a manifest. */
+    public static boolean isManifest(String name) {
+        return !Manifest.namesIn(List.of(name)).isEmpty();
     }
 
     /**
@@ -527,7 +551,7 @@ public final class TableStore {
         return ContentReceiver.create(
                 context.disk(),
                 sstables.directory(),
-                sstables.nextId(),
+                sstables.reserveId(),
                 table,
                 context.partitioner(),
                 context.writing());

@@ -159,6 +159,11 @@ final class Tracker {
 
     /** Durably sets aside the data that the SSTables have in incomplete ranges, and adds SSTables that stay live. */
     synchronized void setAsideExcept(List<TokenRange> ranges, List<SSTableReader> added) throws IOException {
+        if (!TokenRange.difference(
+                        ranges, sstables.currentManifest().incomplete().ranges())
+                .isEmpty()) {
+            throw new IOException("a lost file of " + table.id() + " has returned during the repair; repair again");
+        }
         var copies = oldCopiesWith(ranges);
         change(
                 List.of(),
@@ -182,15 +187,34 @@ final class Tracker {
             TableAvailability availability)
             throws IOException {
         availability.checkNotDropped();
-        var oldCopy = sstables.currentManifest().oldCopyOf(id);
-        copy.forEach(sstable -> sstable.setOldCopy(oldCopy));
-        var incomplete = sstables.currentManifest()
-                .incomplete()
-                .withLoss(TokenRange.difference(lost, oldCopy), context.nowSeconds());
-        change(
-                live,
-                copy,
-                manifest -> manifest.withReplaced(List.of(id), List.of()).withIncomplete(incomplete));
+        var current = sstables.currentManifest();
+        copy.forEach(sstable -> sstable.setOldCopy(current.oldCopyOf(id)));
+        var needed = TokenRange.difference(lost, current.unneededIn(id));
+        var incomplete = current.incomplete().withLoss(current.causeOf(id), needed, context.nowSeconds());
+        change(live, copy, manifest -> manifest.withoutCorrupt(id).withIncomplete(incomplete));
+    }
+
+    /** Durably adds the data of a returned SSTable. Where a fill has set aside the other data, it is set aside too. */
+    synchronized void addReturned(Loss loss, List<SSTableReader> added, TableAvailability availability)
+            throws IOException {
+        availability.checkNotDropped();
+        var incomplete = sstables.currentManifest().incomplete();
+        if (!incomplete.losses().contains(loss)) {
+            throw new IOException("the incomplete ranges have changed while a returned file was read");
+        }
+        added.forEach(sstable -> sstable.setOldCopy(incomplete.setAside()));
+        change(List.of(), added, UnaryOperator.identity());
+    }
+
+    /**
+     * Durably undoes a loss whose data is live again. Where that completes a range, the data that a fill has set aside is
+     * restored first, so that no read finds the range complete without it.
+     */
+    synchronized void undo(Loss.Cause cause, List<TokenRange> ranges) throws IOException {
+        var before = sstables.currentManifest().incomplete();
+        var after = before.withUndone(cause, ranges);
+        restore(TokenRange.difference(before.setAside(), after.ranges()));
+        setOldCopies(sstables.currentManifest().oldCopies(), after);
     }
 
     /** Writes a manifest, and then publishes its SSTables. A reader of the new view therefore finds its incomplete ranges. */

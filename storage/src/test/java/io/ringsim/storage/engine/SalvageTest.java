@@ -242,6 +242,7 @@ class SalvageTest extends TableWorld {
     @Test
     void lostHintsAreCountedAndLostVotesMakeTheirKeysIncomplete() throws IOException {
         engine.tables().create(List.of(LocalStore.HINTS, LocalStore.PAXOS));
+        replicate(engine.tables());
         for (var local : List.of(LocalStore.HINTS, LocalStore.PAXOS)) {
             var table = engine.table(local.id());
             write(local.id(), partition(local.equals(LocalStore.PAXOS) ? 7 : 8, 1));

@@ -28,6 +28,7 @@ import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.PurgeBounds;
 import io.ringsim.storage.table.RangeScan;
 import io.ringsim.storage.table.SizeTiered;
 import io.ringsim.storage.table.TableStore;
@@ -65,7 +66,7 @@ abstract class TableWorld {
                 world.io(),
                 world,
                 Partitioner.MURMUR3,
-                List.of(ORDERS, ITEMS),
+                schema(),
                 EngineSettings.simulated()
                         .withSync(SyncMode.batch())
                         .withCompaction(new CompactionSettings(SizeTiered.defaults(), compactsAutomatically(), 0)),
@@ -73,7 +74,16 @@ abstract class TableWorld {
                 this::beforeReplay);
     }
 
+    List<TableMetadata> schema() {
+        return List.of(ORDERS, ITEMS);
+    }
+
     void beforeReplay(Tables tables) {}
+
+    /** Makes each table one of several replicas. */
+    static void replicate(Tables tables) {
+        tables.setReplication(any -> new PurgeBounds.Replication(/* hasOneReplica= */ false, /* lossSeconds= */ 0));
+    }
 
     boolean compactsAutomatically() {
         return false;

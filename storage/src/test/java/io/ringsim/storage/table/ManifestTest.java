@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ManifestTest {
@@ -30,6 +31,8 @@ class ManifestTest {
                         9,
                         new TreeMap<>(),
                         IncompleteRanges.NONE,
-                        RepairTimes.NONE));
+                        RepairTimes.NONE,
+                        new TreeMap<>(),
+                        new TreeSet<>()));
     }
 }
