@@ -116,16 +116,19 @@ public final class HostProcess implements AutoCloseable {
             HostConfig config, HostDirectory directory, Optional<AdminToken> token, GcInspector gcInspector)
             throws IOException {
         var hostStopped = new CompletableFuture<Done>();
+        var unreadable = new CompletableFuture<String>();
         var requests = new RequestMetrics();
         var disks = config.directories().open();
         var guardian = HostParts.of(disks, requests)
                 .withGcInspector(gcInspector::start)
-                .with(hooksThatComplete(hostStopped))
+                .with(hooksThatComplete(hostStopped, unreadable))
                 .hostBehavior(config.settings());
         var system = startSystem(guardian, GuardedClusterProvider.setup(config.akka(), config.internodeTls()));
         var host = RingHost.ofGuardian(
                 system, config.settings(), () -> CoordinatedShutdown.get(system).runAll(StopRequested.INSTANCE));
 
+        var _ = unreadable.thenAccept(
+                reason -> CoordinatedShutdown.get(system).runAll(new ClusterFormation.Refused(reason)));
         try {
             var admin = AdminServer.start(host, system, config, token, requests);
             HostParts.drainOnShutdown(system);
@@ -138,10 +141,16 @@ public final class HostProcess implements AutoCloseable {
 
     /**
      * Returns hooks that complete {@code hostStopped} when the host actor stops. The host is the guardian, so all of its nodes have stopped
-     * by then.
+     * by then. They complete {@code unreadable} with the reason why no node can start.
      */
-    private static NodeHooks hooksThatComplete(CompletableFuture<Done> hostStopped) {
+    private static NodeHooks hooksThatComplete(
+            CompletableFuture<Done> hostStopped, CompletableFuture<String> unreadable) {
         return new NodeHooks() {
+            @Override
+            public void onUnreadable(String reason) {
+                unreadable.complete(reason);
+            }
+
             @Override
             public void onHostStopped() {
                 hostStopped.complete(Done.getInstance());
@@ -179,7 +188,8 @@ public final class HostProcess implements AutoCloseable {
     /**
      * Blocks until the host has terminated, and releases its data directory.
      *
-     * @throws IOException if the host failed, or if it belongs to a different ring than the hosts that it joined
+     * @throws IOException if the host failed, if corrupt files keep its nodes from starting, or if it belongs to a different
+     *     ring than the hosts that it joined
      */
     public TerminationReason awaitTermination() throws IOException {
         try {

@@ -1,5 +1,6 @@
 package io.ringsim.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
@@ -14,6 +15,7 @@ import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
@@ -75,6 +77,27 @@ class DataFormatTest {
             assertThat(session.execute("SELECT key FROM shop.orders")).hasSize(1);
         }
         assertThat(folder.resolve("data").resolve(DataFormat.FILE)).content().isEqualTo(DataFormat.VERSION + "\n");
+    }
+
+    @Tag("full")
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aHostWhoseOnlyNodeHasACorruptCommitLogExitsAndNamesTheFile() throws IOException {
+        StoredFixtures.unzip("version-" + DataFormat.VERSION + ".zip", folder.resolve("data"));
+        var segments = new ArrayList<String>();
+        for (var file : files(folder.resolve("data/h-1/commitlog"))) {
+            var content = Files.readString(file, ISO_8859_1);
+            if (content.contains("in the commit log")) {
+                Files.writeString(file, content.replace("in the commit log", "In the commit log"), ISO_8859_1);
+                segments.add(file.getFileName().toString());
+            }
+        }
+
+        var result = CommandResult.with("node", "--config", config("data").toString());
+
+        assertThat(segments).hasSize(1);
+        assertThat(result.exitCode()).isEqualTo(5);
+        assertThat(result.err()).contains("h-1 cannot start", segments.getFirst(), "commitlog-damage = skip");
     }
 
     @ParameterizedTest

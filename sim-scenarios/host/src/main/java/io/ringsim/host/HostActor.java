@@ -55,6 +55,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.StoreNotOpenedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -692,6 +693,9 @@ final class HostActor extends AbstractBehavior<Command> {
         getContext().getLog().error("{} stopped: {}", node, reason);
         nodes.setProblem(node, Optional.of(reason));
         hooks.onStopped(node, Optional.of(reason));
+        if (nodes.runningNodes().isEmpty() && StoreNotOpenedException.isForCorruptFile(failed.cause())) {
+            hooks.onUnreadable(node + " cannot start: " + reason);
+        }
         publishNodeChanges();
         return this;
     }

@@ -60,6 +60,9 @@ public interface NodeHooks {
      */
     default void onStopped(NodeId node, Optional<String> problem) {}
 
+    /** Called when a corrupt file has kept a node from starting, and no other node of the host runs. */
+    default void onUnreadable(String reason) {}
+
     /** Called when the host's actor has stopped, after all of its nodes. */
     default void onHostStopped() {}
 }

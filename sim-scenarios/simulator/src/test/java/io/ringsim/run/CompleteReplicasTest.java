@@ -135,7 +135,7 @@ class CompleteReplicasTest {
 
     /** The repair of n1 needs the dead node's replacement, and the replacement needs the keys that n1 has lost. */
     @Test
-    void aForcedReplacementSkipsASourceWhoseFilesAreCorrupt() {
+    void aForcedReplacementCompletesAlthoughASourceHasCorruptFiles() {
         var run = run("""
                 ringsim: 1
                 ring: { datacenters: { dc1: { nodes: 3, num_tokens: 2 } } }

@@ -136,7 +136,7 @@ public final class ClusterFormation {
         INSTANCE
     }
 
-    /** The shutdown reason of a host whose directory belongs to the wrong ring or is an old copy, and that must not restart. */
+    /** The shutdown reason of a host whose directory belongs to the wrong ring, is an old copy or is unreadable, and that must not restart. */
     public record Refused(String message) implements Exit {}
 
     /** Returns the error message if the system terminated because its host must not use its directory. */
