@@ -7,6 +7,7 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Bytes;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.disk.WholeFiles;
 import io.ringsim.storage.engine.TableDirectories;
 import java.io.IOException;
@@ -218,8 +219,11 @@ class SmallDamageTest {
             if (hasStarted) {
                 ring.stop();
             }
+            var stillKept = new TreeMap<>(kept); // a compaction may have replaced files after the repair
+            var present = files(ring.disk(FIRST_NODE), "");
+            stillKept.entrySet().removeIf(file -> !isDamaged(file.getKey()) && !present.containsValue(file.getValue()));
             try (var restarted = new SmallHost(ring.stored())) {
-                boolean startsAgain = new Run(stored, one, kept, restarted).putBack();
+                boolean startsAgain = new Run(stored, one, stillKept, restarted).putBack();
                 require(startsAgain || hasStarted, "refuses to start although the original is back");
                 return startsAgain;
             }
@@ -266,7 +270,10 @@ class SmallDamageTest {
             var refusal = ring.start();
             if (refusal.isPresent()) {
                 var name = one.path().replaceAll("/identity-[^/]*$", "").replaceAll(".*/", "");
-                require(refusal.get().contains(name), when + ", the refusal lacks the name: " + refusal.get());
+                boolean isOutdated = one.path().equals(Inventory.NAME) && !isGone.test(one.path());
+                require(
+                        isOutdated || refusal.get().contains(name),
+                        when + ", the refusal lacks the name: " + refusal.get());
                 requireKept(when, isGone);
                 return false;
             }

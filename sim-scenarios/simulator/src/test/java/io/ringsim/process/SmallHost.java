@@ -114,7 +114,8 @@ final class SmallHost implements AutoCloseable {
         List.of(0, 1, 2, 3, 7, 8).forEach(id -> execute(insert(id, "old"), ALL));
         execute("BEGIN BATCH " + insert(4, "old") + "; " + insert(5, "old") + "; APPLY BATCH", ALL);
         execute(insert(6, "old") + " IF NOT EXISTS", ALL);
-        nodes.forEach(this::flush);
+        stop(); // flushes the rows, and the start frees their commit log segment
+        assertThat(start()).isEmpty();
 
         execute(delete(0), ALL);
         execute(insert(1, "new"), ALL);

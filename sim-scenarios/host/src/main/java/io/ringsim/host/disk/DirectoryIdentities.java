@@ -98,8 +98,8 @@ public final class DirectoryIdentities {
     public static void check(DirectorySettings settings, HostDisks disks) throws IOException {
         var current = read(settings, disks, /* mayAccept= */ true);
         if (!current.toleratesLoss) {
-            current.checkCommitLogs();
             current.checkInventories(disks);
+            current.checkCommitLogs();
         }
     }
 
