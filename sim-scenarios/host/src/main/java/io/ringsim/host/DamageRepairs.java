@@ -63,8 +63,10 @@ final class DamageRepairs {
         boolean hasLostHints = store.hintLosses() > knownHintLosses.getOrDefault(node, 0L);
         knownHintLosses.put(node, store.hintLosses());
         var damage = Damage.of(state, store);
-        boolean hasChanged = !damage.equals(knownDamage.put(node, damage));
-        if (hasLostHints || (hasChanged && !store.incomplete().isEmpty())) {
+        var previous = knownDamage.put(node, damage);
+        // Damage also ends if a file returns, and other replicas may be waiting for its data.
+        boolean hasChanged = previous == null ? !store.incomplete().isEmpty() : !damage.equals(previous);
+        if (hasLostHints || hasChanged) {
             context.spawn(RepairScheduler.once(schedule, context.getSelf(), node), name);
         }
     }

@@ -310,12 +310,21 @@ public final class CommitLog implements Closeable {
      * corruption. Blocks on an fsync, for which no write waits. Does nothing if the disk has no space for the first mark.
      */
     public void markSynced() throws IOException {
+        mark(/* isClosed= */ false);
+    }
+
+    /** Like {@link #markSynced}, and also records {@link SyncMark#isClosed}. */
+    public void markClosed() throws IOException {
+        mark(/* isClosed= */ true);
+    }
+
+    private void mark(boolean isClosed) throws IOException {
         markLock.lock();
         try {
             var durable = durablePosition;
-            if (durable.isAfter(markedPosition)) {
+            if (isClosed || durable.isAfter(markedPosition)) {
                 boolean isFirst = markedPosition.equals(new CommitLogPosition(generation, 0));
-                segments.write(new SyncMark(generation, durable), isFirst);
+                segments.write(new SyncMark(generation, durable, isClosed), isFirst);
                 markedPosition = durable;
             }
         } catch (NoSpaceLeftException full) {

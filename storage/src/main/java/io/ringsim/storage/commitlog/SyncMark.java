@@ -1,6 +1,7 @@
 package io.ringsim.storage.commitlog;
 
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.NoSpaceLeftException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -11,19 +12,21 @@ import java.util.Optional;
  * newest entries were durable. Immutable.
  *
  * <pre>
- * long generation, long segment, int offset, CRC32C of the preceding fields; big-endian
+ * long generation, long segment, int offset, byte isClosed, CRC32C of the preceding fields; big-endian
  * </pre>
  *
  * <p>The file is overwritten in place, which needs no space. If it is missing or torn, replay has only the markers.
+ *
+ * @param isClosed whether the store has stopped without an unfinished SSTable, and has not started since
  */
-record SyncMark(long generation, CommitLogPosition durable) {
+public record SyncMark(long generation, CommitLogPosition durable, boolean isClosed) {
     static final String NAME = "synced";
 
-    private static final int CRC_OFFSET = 2 * Long.BYTES + Integer.BYTES;
+    private static final int CRC_OFFSET = 2 * Long.BYTES + Integer.BYTES + Byte.BYTES;
     private static final int BYTES = CRC_OFFSET + Integer.BYTES;
 
     /** Returns the mark of a log, or empty if it has no valid one. */
-    static Optional<SyncMark> read(Disk disk, String directory) throws IOException {
+    public static Optional<SyncMark> read(Disk disk, String directory) throws IOException {
         var path = LogSegments.path(directory, NAME);
         if (!disk.exists(path)) {
             return Optional.empty();
@@ -39,7 +42,8 @@ record SyncMark(long generation, CommitLogPosition durable) {
             return Optional.empty();
         }
         bytes.rewind();
-        return Optional.of(new SyncMark(bytes.getLong(), new CommitLogPosition(bytes.getLong(), bytes.getInt())));
+        return Optional.of(new SyncMark(
+                bytes.getLong(), new CommitLogPosition(bytes.getLong(), bytes.getInt()), bytes.get() != 0));
     }
 
     /** Writes and fsyncs the mark. */
@@ -47,12 +51,22 @@ record SyncMark(long generation, CommitLogPosition durable) {
         var bytes = ByteBuffer.allocate(BYTES)
                 .putLong(generation)
                 .putLong(durable.segment())
-                .putInt(durable.offset());
+                .putInt(durable.offset())
+                .put((byte) (isClosed ? 1 : 0));
         bytes.putInt(SegmentFormat.crc(bytes, 0, CRC_OFFSET));
         var path = LogSegments.path(directory, NAME);
         try (var file = disk.exists(path) ? disk.open(path) : disk.create(path)) {
             file.write(bytes.flip(), 0);
             file.force(/* metadata= */ false);
+        }
+    }
+
+    /** Records that the store has started again. If a full disk prevents that, the next start keeps more files than it must. */
+    public void reopen(Disk disk, String directory) throws IOException {
+        try {
+            new SyncMark(generation, durable, /* isClosed= */ false).write(disk, directory);
+        } catch (NoSpaceLeftException _) {
+            // A start must succeed on a full disk.
         }
     }
 

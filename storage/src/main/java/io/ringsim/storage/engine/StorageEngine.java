@@ -14,6 +14,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.commitlog.ReplayReport;
+import io.ringsim.storage.commitlog.SyncMark;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.NoSpaceLeftException;
 import io.ringsim.storage.memtable.OpOrder;
@@ -126,6 +127,7 @@ public final class StorageEngine implements Closeable {
         var diskLock = disk.lock();
         try {
             var recoveredLog = new RecoveredLog();
+            var cleanStop = SyncMark.read(disk, LOG_DIRECTORY).filter(SyncMark::isClosed);
             var context = new TableContext(
                     disk,
                     io,
@@ -142,8 +144,12 @@ public final class StorageEngine implements Closeable {
                     new SalvageContext(settings.salvagesCorruptTables()),
                     new DiskWorkMetrics(clock),
                     writing,
-                    settings.limits());
+                    settings.limits(),
+                    cleanStop.isPresent());
             var tables = Tables.open(context, schema);
+            if (cleanStop.isPresent() && settings.marksSyncedPosition()) {
+                cleanStop.get().reopen(disk, LOG_DIRECTORY);
+            }
             beforeReplay.accept(tables);
 
             var report =
@@ -346,12 +352,20 @@ public final class StorageEngine implements Closeable {
         try {
             log.close();
             if (settings.marksSyncedPosition()) {
-                log.markSynced();
+                markStopped();
             }
             tables.updateInventory(log.inventory());
         } finally {
             tables.close();
             diskLock.close();
+        }
+    }
+
+    private void markStopped() throws IOException {
+        if (tables.all().stream().anyMatch(TableStore::mayHaveUnrecordedSSTables)) {
+            log.markSynced();
+        } else {
+            log.markClosed();
         }
     }
 }

@@ -68,7 +68,7 @@ public final class SSTableFiles {
     }
 
     /**
-     * Deletes all files of an SSTable. If a crash interrupts the deletion, {@link #cleanTemporary} deletes the rest.
+     * Deletes all files of an SSTable. If a crash interrupts the deletion, the next start deletes the rest.
      */
     public static void delete(Disk disk, String directory, SSTableId id, Collection<Component> components)
             throws IOException {

@@ -186,7 +186,7 @@ public final class SSTableWriter implements Closeable {
 
     /**
      * Completes and fsyncs the SSTable, which is durable when this method returns. An earlier crash leaves only
-     * incomplete files, which {@link SSTableFiles#cleanTemporary} deletes.
+     * incomplete files, which the next start deletes.
      *
      * @throws IllegalStateException if no partition was written
      */

@@ -161,7 +161,7 @@ public final class Fill {
         }
         Probe.RANGES_FILLED.reach();
         if (store.incomplete().within(step.owned()).isEmpty()) {
-            sstables.deleteLinkedAside();
+            sstables.unlisted().deleteLinkedAside();
         }
         if (hasSetAside) {
             store.compactOldCopies();
@@ -176,7 +176,7 @@ public final class Fill {
             store.changeIncomplete(old -> old.without(removed));
         }
         if (store.incomplete().ranges().isEmpty()) {
-            sstables.deleteLinkedAside();
+            sstables.unlisted().deleteLinkedAside();
         }
         return true;
     }

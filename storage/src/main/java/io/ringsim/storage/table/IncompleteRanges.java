@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The token ranges in which a table has lost data, and that no repair has filled yet. Part of the {@link Manifest}.
  * Immutable.
  *
- * @param lossId identifies the table's latest loss, and only grows; 0 if there was none
+ * @param lossId identifies the table's latest loss or return of a file, and only grows; 0 if there was none
  * @param ranges the normalised ranges
  * @param setAside the parts of the ranges whose old data an unfinished fill has set aside
  * @param losses the causes, each with its part of the ranges. The Paxos table keeps them without being incomplete
@@ -65,8 +65,15 @@ record IncompleteRanges(long lossId, List<TokenRange> ranges, List<TokenRange> s
         return merged;
     }
 
-    IncompleteRanges withSetAside(List<TokenRange> more) {
-        return new IncompleteRanges(lossId, ranges, union(setAside, more), losses);
+    /**
+     * Returns a copy in which a fill has set aside more ranges.
+     *
+     * @param earlierCopies the parts that already had an old copy. No returned file may complete them, because restoring their
+     *     data would also restore that copy, which may have deleted rows
+     */
+    IncompleteRanges withSetAside(List<TokenRange> more, List<TokenRange> earlierCopies) {
+        var marked = withLoss(earlierCopies, /* nowSeconds= */ 0);
+        return new IncompleteRanges(lossId, marked.ranges, union(setAside, more), marked.losses);
     }
 
     IncompleteRanges without(List<TokenRange> complete) {
@@ -82,7 +89,9 @@ record IncompleteRanges(long lossId, List<TokenRange> ranges, List<TokenRange> s
         var remaining = losses.stream()
                 .map(loss -> loss.cause().equals(cause) ? loss.without(undone) : loss)
                 .toList();
-        var next = new IncompleteRanges(lossId, ranges, setAside, remaining);
+        // A repair that has validated the table without the returned data must notice the change.
+        long nextId = remaining.equals(losses) ? lossId : lossId + 1;
+        var next = new IncompleteRanges(nextId, ranges, setAside, remaining);
         return next.without(TokenRange.difference(ranges, mergeNeighbours(next.lostRanges(), MAX_RANGES)));
     }
 

@@ -34,7 +34,7 @@ record ReturnedFiles(TableStore store, TableContext context, SSTables sstables) 
             }
         }
         if (store.incomplete().losses().isEmpty()) {
-            sstables.deleteLinkedAside();
+            sstables.unlisted().deleteLinkedAside();
         }
     }
 

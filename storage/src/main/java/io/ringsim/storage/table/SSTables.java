@@ -109,15 +109,14 @@ final class SSTables {
         var sstables = new SSTables(disk, directory, name, manifest, fileNames);
         if (completeIds.containsAll(manifest.sstables())) {
             if (storedName.isPresent()) {
-                // The previous process may have ended after it renamed the manifest, but before it fsynced the
-                // directory.
+                // The previous process may have ended between renaming the manifest and fsyncing the directory.
                 // The manifest must be durable before the files that it does not list are deleted.
                 disk.syncDirectory(directory);
             } else {
                 manifest.prepare(disk, directory);
                 Manifest.publish(disk, directory, name);
             }
-            sstables.unlisted.tidy(manifest, fileNames);
+            sstables.unlisted.tidy(manifest, fileNames, context.followsCleanStop());
         }
         return sstables;
     }
@@ -193,6 +192,10 @@ final class SSTables {
     /** Returns whether the manifest on disk may list SSTables that are not live, because its replacement failed. */
     synchronized boolean mayListOthers() {
         return !possiblyListedIds.isEmpty();
+    }
+
+    synchronized boolean hasUnrecordedIds() {
+        return nextGeneration.get() > firstUnrecorded;
     }
 
     SSTableId nextId() {
@@ -277,11 +280,6 @@ final class SSTables {
         if (Assertion.LISTED_SSTABLES_ARE_KEPT.check(!isListed, "%s is still listed", sstable)) {
             sstable.markObsolete();
         }
-    }
-
-    /** Deletes the corrupt files that a salvage has kept. */
-    void deleteLinkedAside() throws IOException {
-        unlisted.deleteLinkedAside();
     }
 
     /** Deletes an SSTable that is not open. A failure is only logged. */

@@ -123,7 +123,7 @@ public final class Salvage {
             store.changeIncomplete(any -> kept);
         }
         if (kept.losses().isEmpty()) {
-            sstables.deleteLinkedAside();
+            sstables.unlisted().deleteLinkedAside();
         }
     }
 

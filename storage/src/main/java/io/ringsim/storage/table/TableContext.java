@@ -25,6 +25,7 @@ import java.util.function.Predicate;
  * @param replication returns the current replication of a keyspace
  * @param work the disk metrics of the store
  * @param writing the options for writing SSTables
+ * @param followsCleanStop whether the store's last stop is known to have left no SSTable that its manifest does not name
  */
 public record TableContext(
         Disk disk,
@@ -42,7 +43,8 @@ public record TableContext(
         SalvageContext salvage,
         DiskWorkMetrics work,
         SSTableWriter.Options writing,
-        ResourceLimits limits) {
+        ResourceLimits limits,
+        boolean followsCleanStop) {
 
     /** Returns the current time, in seconds since the epoch. */
     long nowSeconds() {

@@ -400,6 +400,11 @@ public final class TableStore {
         return sstables.currentManifest().flushed();
     }
 
+    /** Returns whether an SSTable may have been begun since the latest manifest. */
+    public boolean mayHaveUnrecordedSSTables() {
+        return sstables.hasUnrecordedIds();
+    }
+
     /**
      * Returns the version of the table's data on disk, a number that grows as SSTables are added. Returns empty if the
      * table has nothing to lose, or is dropped. Without a salvage, an operator ends a quarantine by moving the directory away, so
@@ -506,7 +511,7 @@ public final class TableStore {
         reads.rowCache().clear();
         availability.endQuarantine();
         if (hasLostData) {
-            sstables.deleteLinkedAside();
+            sstables.unlisted().deleteLinkedAside();
         }
         bytes += Flush.totalBytes(removed.sstables());
         removed.sstables().forEach(this::discard);

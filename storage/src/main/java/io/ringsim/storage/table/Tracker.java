@@ -164,12 +164,18 @@ final class Tracker {
                 .isEmpty()) {
             throw new IOException("a lost file of " + table.id() + " has returned during the repair; repair again");
         }
+        var before = sstables.currentManifest().incomplete();
+        var after = before.withSetAside(ranges, oldCopiesIn(TokenRange.difference(ranges, before.setAside())));
         var copies = oldCopiesWith(ranges);
-        change(
-                List.of(),
-                added,
-                manifest -> manifest.withOldCopies(copies)
-                        .withIncomplete(manifest.incomplete().withSetAside(ranges)));
+        change(List.of(), added, manifest -> manifest.withOldCopies(copies).withIncomplete(after));
+    }
+
+    /** Returns the parts of the ranges in which an SSTable has an old copy. */
+    private List<TokenRange> oldCopiesIn(List<TokenRange> ranges) {
+        var copies = view.sstables().stream()
+                .flatMap(sstable -> sstable.oldCopy().stream())
+                .toList();
+        return IncompleteRanges.intersection(ranges, TokenRange.normalise(copies));
     }
 
     /**
@@ -220,6 +226,9 @@ final class Tracker {
     /** Writes a manifest, and then publishes its SSTables. A reader of the new view therefore finds its incomplete ranges. */
     synchronized void change(List<SSTableReader> removed, List<SSTableReader> added, UnaryOperator<Manifest> change)
             throws IOException {
+        if (added.isEmpty()) {
+            sstables.nextId(); // The next generation is the version by which an older manifest is recognized.
+        }
         sstables.replace(removed, added, change);
         view = view.withReplaced(removed, added);
         view.sstables()

@@ -29,8 +29,12 @@ record UnlistedFiles(Disk disk, String directory) {
         return ids;
     }
 
-    /** Deletes temporary files and leftovers, and moves aside the other files, except those that may undo a loss. */
-    void tidy(Manifest manifest, List<String> fileNames) throws IOException {
+    /**
+     * Deletes temporary files and leftovers, and moves aside the other files, except those that may undo a loss.
+     *
+     * @param followsCleanStop whether the store has used none of the generations that the manifest reserves
+     */
+    void tidy(Manifest manifest, List<String> fileNames, boolean followsCleanStop) throws IOException {
         Manifest.cleanTemporary(disk, directory);
         for (var name : fileNames) {
             if (SSTableId.isTemporary(name)) {
@@ -47,7 +51,7 @@ record UnlistedFiles(Disk disk, String directory) {
         manifest.sstables().forEach(unlisted::remove);
         unlisted.removeIf(manifest.incomplete()::hasLost);
         for (var id : unlisted) {
-            if (manifest.leftovers().contains(id) || manifest.reserves(id)) {
+            if (manifest.leftovers().contains(id) || (manifest.reserves(id) && !followsCleanStop)) {
                 Probe.ORPHAN_SSTABLE_DELETED.reachIf(fileNames.contains(id.fileName(Component.TOC)));
                 SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
             } else {

@@ -287,6 +287,53 @@ class ReturnedFilesTest extends TableWorld {
     }
 
     @Test
+    void aManifestFromBeforeALossDoesNotUndoThatLoss() throws IOException {
+        var older = backUp(TABLE, "manifest");
+        orders.fill().markIncomplete(List.of(LOWER_HALF));
+        restartWithout(TABLE, "manifest");
+
+        restartWith(older);
+
+        assertThat(incomplete()).containsExactly(RING);
+    }
+
+    @Test
+    void aReturnRestoresNoOldCopyFromBeforeTheFill() throws IOException {
+        settled(then -> orders.setAside(List.of(LOWER_HALF), then));
+        write(20, 30, 1);
+        flush();
+        var newest = orders.liveSSTables().stream()
+                .map(sstable -> sstable.id().generation())
+                .max(Long::compare)
+                .orElseThrow();
+        var lost = restartWithout(TABLE, "rs-" + newest + "-");
+        beginFill(ALL, List.of(new Recovery.Repaired(RING, /* beforeSeconds= */ 5, /* endSeconds= */ 9)));
+
+        restartWith(lost);
+
+        assertThat(incomplete()).containsExactly(LOWER_HALF);
+    }
+
+    @Test
+    void aReturnFailsTheFillThatBeganWithoutTheFile() throws IOException {
+        var lost = restartWithout(TABLE, "rs-1-");
+        long lossId = orders.availability().lossId();
+
+        restartWith(lost);
+
+        assertThat(orders.availability().lossId()).isGreaterThan(lossId);
+    }
+
+    @Test
+    void afterACleanStopAnSSTableOfTheNextGenerationIsNoLeftover() throws IOException {
+        var copied = secondSSTableAs(3);
+
+        restartWith(copied);
+
+        assertThat(disk.list(TABLE + "/unlisted")).hasSize(copied.size());
+    }
+
+    @Test
     void filesThatAreNoKnownLeftoversAreKeptButNotUsed() throws IOException {
         var copied = backUp(TABLE, "rs-1-");
         copied.putAll(secondSSTableAs(999));

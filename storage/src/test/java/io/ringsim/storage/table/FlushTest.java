@@ -137,7 +137,8 @@ class FlushTest {
                         new SalvageContext(/* isEnabled= */ false),
                         new DiskWorkMetrics(NOON),
                         SSTableWriter.Options.DEFAULT,
-                        ResourceLimits.defaults()),
+                        ResourceLimits.defaults(),
+                        /* followsCleanStop= */ false),
                 ORDERS,
                 "data/shop/orders",
                 /* knownVersion= */ 0);

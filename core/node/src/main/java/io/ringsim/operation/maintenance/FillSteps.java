@@ -211,7 +211,8 @@ final class FillSteps {
     private Behavior<Command> complete(RingKnowledge knowledge, List<MissingData> missing, Steps.Next next) {
         var damaged = findNewLoss();
         if (damaged.isPresent()) {
-            var reason = damaged.get() + " has lost more data during the repair; check its disk, and repair again";
+            var reason = damaged.get()
+                    + " has lost more data during the repair, or a file has returned; check its disk, and repair again";
             return replicas.onFailure().apply(knowledge, Failure.of(Cause.CORRUPT_REPLICA, reason, damaged.get()));
         }
         boolean isRingKnown = replicas.states().values().stream()

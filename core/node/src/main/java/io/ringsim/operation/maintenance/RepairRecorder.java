@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps around one repair session that release its tombstones: see {@link Improvement#PURGES_AFTER_REPAIR}.
@@ -92,7 +93,7 @@ final class RepairRecorder {
      *
      * @param planned the knowledge from which the sessions were computed
      */
-    Behavior<Command> end(RingKnowledge knowledge, RingKnowledge planned, Steps.Next next) {
+    Behavior<Command> end(RingKnowledge knowledge, RingKnowledge planned, List<FillPlan> unfilled, Steps.Next next) {
         if (tables.isEmpty()) {
             return next.apply(knowledge);
         }
@@ -108,7 +109,7 @@ final class RepairRecorder {
         if (ranges.isEmpty()) {
             return skip(knowledge, "it did not include all replicas", next);
         }
-        Steps.Next record = later -> record(later, planned, strategy, ranges, next);
+        Steps.Next record = later -> record(later, planned, strategy, ranges, unfilled, next);
         return requests.fetchStates(knowledge, session, replicas, later -> {
             boolean isTopologyUnchanged = !planned.topology().orElseThrow().hasPendingChange()
                     && replicas.states().values().stream()
@@ -143,6 +144,7 @@ final class RepairRecorder {
             RingKnowledge planned,
             ReplicationStrategy strategy,
             List<TokenRange> ranges,
+            List<FillPlan> unfilled,
             Steps.Next next) {
         for (var range : ranges) {
             var targets = planned.view().writeTargets(new Keyspace(session.keyspace(), strategy), range.right());
@@ -152,7 +154,7 @@ final class RepairRecorder {
         var calls = new ArrayList<Call>();
         tables.stream()
                 .collect(Collectors.groupingBy(
-                        table -> completeParts(table, ranges), LinkedHashMap::new, Collectors.toList()))
+                        table -> completeParts(table, ranges, unfilled), LinkedHashMap::new, Collectors.toList()))
                 .forEach((complete, names) -> {
                     var repaired = new KeyspaceRanges(session.keyspace(), complete);
                     for (var replica : session.replicas()) {
@@ -163,13 +165,16 @@ final class RepairRecorder {
         return requests.send(knowledge, replicas, calls, next);
     }
 
-    /** Returns the parts of the ranges in which all replicas have just reported a table as complete. */
-    private List<TokenRange> completeParts(String table, List<TokenRange> ranges) {
-        var incomplete = replicas.states().values().stream()
+    /** Returns the parts of the ranges that the session has not merely merged, and that all replicas have just reported as complete. */
+    private List<TokenRange> completeParts(String table, List<TokenRange> ranges, List<FillPlan> unfilled) {
+        var reported = replicas.states().values().stream()
                 .flatMap(state -> state.tables().stream())
                 .filter(state -> state.table().uniqueName().equals(table))
-                .flatMap(state -> state.incomplete().stream())
-                .toList();
+                .flatMap(state -> state.incomplete().stream());
+        var merged = unfilled.stream()
+                .filter(plan -> plan.table().uniqueName().equals(table))
+                .flatMap(plan -> plan.atRisk().stream());
+        var incomplete = Stream.concat(reported, merged).toList();
         return incomplete.isEmpty() ? ranges : TokenRange.difference(ranges, incomplete);
     }
 }

@@ -180,7 +180,7 @@ public final class RepairSteps {
             }
             return fill.end(synced, missing, filled -> {
                 unfilled.addAll(fill.unfilled());
-                return recorder.end(filled, planned, next);
+                return recorder.end(filled, planned, fill.unfilled(), next);
             });
         };
         Steps.Next afterValidation = later -> {
