@@ -6,7 +6,6 @@ import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,7 +31,9 @@ public final class MissingData {
             }
         }
         if (hasLostRecord(disk)) {
-            return new TreeMap<>(Map.of(NodeRecordFile.NAME, MISSING));
+            problems.clear();
+            problems.put(NodeRecordFile.NAME, MISSING);
+            return problems;
         }
         if (problems.isEmpty()) {
             return problems;
