@@ -343,9 +343,15 @@ final class IncomingFiles implements Closeable {
         return received.size();
     }
 
+    /** Stops counting the undelivered bytes of a stream session, so that its successor need not wait for {@link #abort}. */
+    synchronized void releaseSpace(String plan, NodeId peer, int session) {
+        List.copyOf(unsealedBytes.keySet()).stream()
+                .filter(id -> id.belongsTo(plan, peer, session))
+                .forEach(id -> setUnsealed(id, 0));
+    }
+
     /** Deletes all files of a stream session that are not committed. */
     void abort(String plan, NodeId peer, int session) throws IOException {
-
         var partialFiles = new ArrayList<ContentReceiver>();
         var discarded = new ArrayList<SSTableReader>();
         synchronized (this) {

@@ -335,6 +335,7 @@ final class StoreStreamingHandlers implements Closeable {
         if (abort.isCompleted()) {
             Assertion.SESSION_AWAITS_COMMITS.check(!hasUncommitted, "files from %s are not live", abort.peer());
         }
+        incoming.releaseSpace(abort.plan(), abort.peer(), abort.session());
         return deleteInBackground(() -> {
             incoming.abort(abort.plan(), abort.peer(), abort.session());
             return true;
