@@ -10,6 +10,7 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -270,13 +271,16 @@ final class HostControls {
         var outcome = operation
                 .start(step -> steps.add(Optional.of(step)))
                 .whenComplete((any, failure) -> steps.add(Optional.empty()));
+        boolean isRepair = false;
         try {
             for (var step = steps.take(); step.isPresent(); step = steps.take()) {
+                isRepair |=
+                        step.get() instanceof Node.OperationProgressed progress && progress.request() instanceof Repair;
                 response.sendChunk(NodeEventJson.of(step.get()).orElseThrow() + "\n");
             }
         } catch (InterruptedException stopped) {
             throw new IOException("the host is stopping", stopped);
         }
-        response.sendChunk(Outcomes.json(outcome.join()) + "\n");
+        response.sendChunk(Outcomes.json(outcome.join(), isRepair) + "\n");
     }
 }

@@ -15,16 +15,20 @@ final class Outcomes {
     private Outcomes() {}
 
     static String json(Operation.Outcome outcome) {
+        return json(outcome, /* isRepair= */ false);
+    }
+
+    static String json(Operation.Outcome outcome, boolean isRepair) {
         var fields = new LinkedHashMap<String, Object>();
         FailedOperation.failureOf(outcome).ifPresent(failure -> {
             fields.put("cause", failure.cause().name());
             fields.put("atFault", failure.nodes());
-            remedyOf(failure).ifPresent(remedy -> fields.put("remedy", remedy));
+            remedyOf(failure, isRepair).ifPresent(remedy -> fields.put("remedy", remedy));
         });
         return json(Expectation.Outcome.of(outcome).word(), outcome.reason(), fields);
     }
 
-    private static Optional<String> remedyOf(Operation.Failure failure) {
+    private static Optional<String> remedyOf(Operation.Failure failure, boolean isRepair) {
         var when = " on its host, once all replicas are up, replaced or removed";
         var again = ", and run the operation again";
         return failure.nodes().stream().findFirst().map(node -> switch (failure.cause()) {
@@ -33,7 +37,10 @@ final class Outcomes {
                 "restore the files of " + failure.nodes()
                         + ", or accept the loss with ringsim admin repair --force --node " + node
                         + when;
-            case MISSING_DATA -> "run ringsim admin repair --node " + node + when;
+            case MISSING_DATA ->
+                isRepair
+                        ? "the loss is accepted; load a backup if rows are missing"
+                        : "run ringsim admin repair --node " + node + when;
             case DISK_FULL -> "free disk space on " + node + ", as with ringsim admin clear-snapshot" + again;
             case DISK_FAILED -> "check the disk of " + node + again;
             case NODE_DOWN, UNREACHABLE, STALLED, CORRUPT_TRANSFER ->

@@ -50,7 +50,12 @@ record Remedies(RunResult run, FailedOperation failed) {
             return Optional.of("a later step has made up for it; add " + expectation());
         }
         return switch (failed.failure().cause()) {
-            case MISSING_DATA -> Optional.of(repairsAndExpectation());
+            case MISSING_DATA ->
+                Optional.of(
+                        failed.operation().equals(OperationKind.REPAIR.toString())
+                                ? "the forced repair has accepted a loss; add "
+                                        + expectedLoss("repair " + failed.node())
+                                : repairsAndExpectation());
             case NO_HEALTHY_REPLICA ->
                 Optional.of("to accept the loss, repair "
                         + failed.failure().nodes().getFirst()
@@ -70,8 +75,8 @@ record Remedies(RunResult run, FailedOperation failed) {
         if (isForcible
                 && failed.failure().nodes().stream().allMatch(node -> node.equals(failed.node()) || isEvicted(node))) {
             var subject = failed.operation() + " " + failed.node();
-            return Optional.of("its sources are lost too; add force: true to " + subject + ", and { operation: "
-                    + subject + ", outcome: incomplete } and { documented_data_loss: true } to expect");
+            return Optional.of(
+                    "its sources are lost too; add force: true to " + subject + ", and " + expectedLoss(subject));
         }
         boolean isRepairable = run.profile().equals(Optional.of(Profile.RINGSIM.toString())) && !failed.isRetried();
         boolean isPermanent = fault.kind().equals(Crash.Kind.LOSE_DISK.word())
@@ -120,6 +125,10 @@ record Remedies(RunResult run, FailedOperation failed) {
                 + " } to expect";
     }
 
+    private static String expectedLoss(String subject) {
+        return "{ operation: " + subject + ", outcome: incomplete } and { documented_data_loss: true } to expect";
+    }
+
     /** Asks for a repair of each replica that lacks data, and is running at the end. */
     private String repairsAndExpectation() {
         var running =
@@ -134,7 +143,11 @@ record Remedies(RunResult run, FailedOperation failed) {
                 .map(NodeRun::node)
                 .toList();
         var first = down.isEmpty() ? "" : "start, replace or remove " + down + ", which a repair needs. Then ";
-        return (nodes.isEmpty() ? "add " : first + "add " + repair) + expectation();
+        boolean isDamaged = !nodes.isEmpty()
+                && run.faults().stream().anyMatch(fault -> fault.fault().equals(BitRot.NAME));
+        return (nodes.isEmpty() ? "add " : first + "add " + repair)
+                + expectation()
+                + (isDamaged ? ". If too few replicas hold the damaged keys, that repair needs force: true" : "");
     }
 
     private boolean wasOvercome() {

@@ -19,6 +19,7 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
@@ -64,6 +65,7 @@ public final class Risks {
     static final String LIST_SSTABLES =
             "to know, give the *-Data.db sizes (sstables or max_sstable_size, or --with a listing)";
     private static final String REPAIR = "run repair afterwards";
+    private static final String RESTORE = "load a snapshot if rows are missing";
 
     private Risks() {}
 
@@ -104,7 +106,8 @@ public final class Risks {
             warnings.add(Warning.of(OPERATION, node + " replicates nothing", remedy, node)
                     .withSubject(operation.name()));
         }
-        ofMissingData(completed).ifPresent(warnings::add);
+        ofMissingData(completed, operation.hasRequestType(Repair.class) ? RESTORE : REPAIR)
+                .ifPresent(warnings::add);
 
         var missingReplicas = new ArrayList<>(after.missingReplicas());
         missingReplicas.removeAll(before.missingReplicas());
@@ -152,7 +155,7 @@ public final class Risks {
                 .anyMatch(keyspace -> topology.replicasOf(keyspace.name()).contains(node));
     }
 
-    private static Optional<Warning> ofMissingData(Operation.Completed completed) {
+    private static Optional<Warning> ofMissingData(Operation.Completed completed, String remedy) {
         var missingData = completed.missing().stream()
                 .filter(data -> !Topology.isSystem(data.keyspace()))
                 .toList();
@@ -163,7 +166,7 @@ public final class Risks {
         var message = LoadCheck.names(replicas) + " will lack data, because "
                 + missingData.stream().map(MissingData::reason).distinct().collect(Collectors.joining(", or because "));
         return Optional.of(new Warning(
-                MISSING_DATA, /* subject= */ "", replicas, /* severity= */ replicas.size(), message, REPAIR));
+                MISSING_DATA, /* subject= */ "", replicas, /* severity= */ replicas.size(), message, remedy));
     }
 
     /**
