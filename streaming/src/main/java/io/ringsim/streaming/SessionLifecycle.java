@@ -109,7 +109,7 @@ final class SessionLifecycle {
     BehaviorBuilder<Command> withCommonHandlers(BehaviorBuilder<Command> builder) {
         activityWithoutPeer = "";
         return builder.onMessage(KeepAlive.class, fromPeer(keepAlive -> Behaviors.same()))
-                .onMessageEquals(Tick.INSTANCE, this::onTick)
+                .onMessage(Tick.class, this::onTick)
                 .onMessage(SessionFailed.class, this::onPeerFailed)
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .onMessage(ContentFailed.class, failure -> fail(failure.cause(), failure.reason()))
@@ -165,7 +165,7 @@ final class SessionLifecycle {
                 : timeouts.ofTransferTask(FailureCause.DISK_ERROR);
     }
 
-    private Behavior<Command> onTick() {
+    private Behavior<Command> onTick(Tick tick) {
         boolean hasPeer = activityWithoutPeer.isEmpty();
         if (hasPeer && content.awaitsPermit()) {
             timeouts.recordWaitForPermit();
@@ -177,18 +177,17 @@ final class SessionLifecycle {
                     ? fail(timeout.cause(), setup.peer() + ": " + timeout.reason())
                     : failLocally(setup.wire().self(), timeout.cause(), activityWithoutPeer + ": " + timeout.reason());
         }
-        if (!setup.settings().sendsKeepAlives()) {
-            maybeCheckAtExpiry(timeout);
-        } else if (hasPeer) {
+        maybeCheckAtExpiry(timeout);
+        if (tick == Tick.INSTANCE && hasPeer && setup.settings().sendsKeepAlives()) {
             setup.wire().send(new KeepAlive(setup.id()));
         }
         return Behaviors.same();
     }
 
-    /** Adds a check if the timeout expires before the next tick, because the read of a socket times out punctually. */
+    /** Adds a check if the timeout expires before the next tick, because Cassandra's timeouts are punctual. */
     private void maybeCheckAtExpiry(SessionTimeout timeout) {
         if (timeout.remaining().compareTo(setup.settings().timeouts().effectivePeriod()) < 0) {
-            context.scheduleOnce(timeout.remaining(), context.getSelf(), Tick.INSTANCE);
+            context.scheduleOnce(timeout.remaining(), context.getSelf(), Tick.EXPIRY);
         }
     }
 

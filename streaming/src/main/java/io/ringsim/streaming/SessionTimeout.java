@@ -6,8 +6,7 @@ import java.time.Duration;
 /**
  * A timeout that is running at one end of a session. Immutable.
  *
- * @param remaining the time until it expires, or zero if it has. A session with keep-alive messages notices that up
- *     to one keep-alive period later
- * @param reason the failure that the session would report, which names the setting
+ * @param remaining the time until it expires, or zero if it has
+ * @param reason the failure that the session would report, which names the duration and its setting
  */
 public record SessionTimeout(Duration remaining, FailureCause cause, String reason) {}

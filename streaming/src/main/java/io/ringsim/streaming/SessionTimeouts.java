@@ -60,25 +60,33 @@ final class SessionTimeouts {
 
     private SessionTimeout first(boolean usesDataChannel, boolean awaitsMessages) {
         var limit = settings.timeouts().streamingSocketTimeout();
-        var suffix = " for " + Amounts.duration(limit) + " (streaming_socket_timeout_in_ms)";
         var running = new ArrayList<SessionTimeout>();
         if (awaitsMessages) {
-            running.add(new SessionTimeout(
-                    remaining(lastMessageNanos, limit), FailureCause.CONNECTION, "no message received" + suffix));
+            var reason = "no message received for " + describe(limit);
+            running.add(new SessionTimeout(remaining(lastMessageNanos, limit), FailureCause.CONNECTION, reason));
         }
         if (usesDataChannel || settings.failsIdleSessions()) {
             var idleLimit = usesDataChannel ? limit : Collections.max(List.of(limit, IDLE_TIME_MIN));
-            running.add(new SessionTimeout(
-                    remaining(lastProgressNanos, idleLimit), FailureCause.STALLED, "no content transferred" + suffix));
+            var reason = "no content transferred for " + describe(idleLimit);
+            running.add(new SessionTimeout(remaining(lastProgressNanos, idleLimit), FailureCause.STALLED, reason));
         }
         running.add(ofTransferTask(FailureCause.STALLED));
         return Collections.min(running, Comparator.comparing(SessionTimeout::remaining));
     }
 
+    /** Returns a limit that derives from the socket timeout, with the name of that setting. */
+    private String describe(Duration limit) {
+        var socketTimeout = settings.timeouts().streamingSocketTimeout();
+        var raised =
+                " is " + Amounts.duration(socketTimeout) + ", but a live peer gets at least " + Amounts.duration(limit);
+        return Amounts.duration(limit) + " (streaming_socket_timeout" + (limit.equals(socketTimeout) ? "" : raised)
+                + ")";
+    }
+
     /** Returns the timeout for the progress of any file, with the cause that its expiry would have. */
     SessionTimeout ofTransferTask(FailureCause cause) {
         var limit = settings.timeouts().streamTransferTaskTimeout();
-        var reason = "no progress for " + Amounts.duration(limit) + " (stream_transfer_task_timeout)";
+        var reason = "no progress for " + Amounts.duration(limit) + " (a fixed limit)";
         return new SessionTimeout(remaining(lastProgressNanos, limit), cause, reason);
     }
 

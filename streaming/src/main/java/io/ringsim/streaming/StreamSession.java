@@ -127,8 +127,12 @@ final class StreamSession implements Handshake.Session {
         INSTANCE
     }
 
+    /** Signals that the timeouts are due for a check. */
     enum Tick implements Local {
-        INSTANCE
+        /** The periodic check, which also sends a keep-alive. */
+        INSTANCE,
+        /** The check at the time at which a timeout would expire. */
+        EXPIRY
     }
 
     /** A message from a session to its owner. */

@@ -25,8 +25,8 @@
  * {@link io.ringsim.streaming.SessionRecorder}. Its events carry that record, and nothing else counts its files or bytes.
  *
  * <p><b>Termination.</b> Each end of a session ends exactly once and within bounded time. A session fails on a failure
- * message from the peer, a lost connection, a silent peer ({@code streaming_socket_timeout_in_ms}) or lack of progress
- * ({@code stream_transfer_task_timeout}). Either both ends complete, or at least one end fails.
+ * message from the peer, a lost connection, a silent peer ({@code streaming_socket_timeout}) or lack of progress
+ * for 12 hours. Either both ends complete, or at least one end fails.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -270,7 +270,7 @@ class FailingSessionsTest {
 
             assertThat(ring.runUntilFinished(events, Duration.ofMinutes(16))).isTrue();
             assertThat(finished(events).sessions().get(0).failure())
-                    .contains("no message received for 10m", "streaming_socket_timeout_in_ms");
+                    .contains("no message received for 10m (streaming_socket_timeout)");
             ring.assertNothingOpen();
         }
     }
@@ -289,8 +289,7 @@ class FailingSessionsTest {
             var events = ring.stream(joiner, "p", move(source, joiner, 0, 1000));
 
             assertThat(ring.runUntilFinished(events, Duration.ofHours(3))).isTrue();
-            assertThat(finished(events).sessions().get(0).failure())
-                    .contains("no progress for 2h", "stream_transfer_task_timeout");
+            assertThat(finished(events).sessions().get(0).failure()).contains("no progress for 2h (a fixed limit)");
             ring.assertNothingOpen();
         }
     }

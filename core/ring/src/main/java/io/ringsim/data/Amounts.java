@@ -13,6 +13,9 @@ import org.apiguardian.api.API;
 public final class Amounts {
     private static final String[] BINARY_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
+    /** Longer durations are formatted in whole days, because their milliseconds could overflow. */
+    private static final long EXACT_DAYS_MAX = 1_000_000_000;
+
     private Amounts() {}
 
     /** Formats a size with three significant digits: {@code 512 B}, {@code 1.5 GiB}, {@code 212 GiB}. */
@@ -41,6 +44,9 @@ public final class Amounts {
      * then on: {@code 300us}, {@code 250ms}, {@code 12.5s}, {@code 4m32s}, {@code 2d0h53m55s}.
      */
     public static String duration(Duration duration) {
+        if (Math.abs(duration.toDays()) > EXACT_DAYS_MAX) {
+            return duration.toDays() + "d";
+        }
         if (duration.isNegative()) {
             return "-" + duration(duration.negated());
         }

@@ -233,10 +233,9 @@ final class Milestones {
         }
         var end = session.end().get();
         boolean isListed = recording.sessions().size() <= LISTED_SESSIONS_MAX;
-        var progress = PlayedSessions.describeProgress(session);
         if (end.state() == State.FAILED) {
             var title = "The stream from " + from + " to " + to + " fails";
-            add(end.at(), Order.SESSION_END, Tone.FAULT, title, progress + " had arrived in complete files", index);
+            add(end.at(), Order.SESSION_END, Tone.FAULT, title, PlayedSessions.describeFailedProgress(session), index);
         } else if (isListed) {
             var title = end.state() == State.COMPLETE
                     ? from + " has streamed all " + Amounts.bytes(session.transferredBytes()) + " to " + to

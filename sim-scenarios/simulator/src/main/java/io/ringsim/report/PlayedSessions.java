@@ -8,6 +8,7 @@ import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.history.SessionLog;
 import io.ringsim.report.player.Recording;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.SessionRecord.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,6 +69,23 @@ final class PlayedSessions {
 
     static String describeProgress(Session session) {
         return Amounts.bytes(session.transferredBytes()) + " of " + Amounts.bytes(totalBytes(session));
+    }
+
+    /** Says how much of a failed session its initiator knew to be durable, and how much more had been transferred. */
+    static String describeFailedProgress(Session session) {
+        boolean isCut = session.files().size() >= SessionLog.MAX_FILES_LOGGED;
+        long durable = isCut ? session.transferredBytes() : bytesOf(session, Outcome.DURABLE, Outcome.VISIBLE);
+        long pending = bytesOf(session, Outcome.TRANSFERRED);
+        return (isCut ? "About " : "") + Amounts.bytes(durable) + " of " + Amounts.bytes(totalBytes(session))
+                + " had been acknowledged"
+                + (pending == 0 ? "" : ", and another " + Amounts.bytes(pending) + " had been transferred");
+    }
+
+    private static long bytesOf(Session session, Outcome... outcomes) {
+        return session.files().stream()
+                .filter(file -> List.of(outcomes).contains(file.outcome()))
+                .mapToLong(RunEvent.FileEnded::bytes)
+                .sum();
     }
 
     /** Returns whether a session had been prepared, and had not ended, at a time. */

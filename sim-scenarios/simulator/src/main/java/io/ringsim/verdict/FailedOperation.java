@@ -87,10 +87,10 @@ public record FailedOperation(
             case CORRUPT_TRANSFER -> "files arrive corrupt between " + ends;
             case STALLED -> "streaming has stalled between " + ends;
             case RING_MISMATCH -> ends + " disagree about the ring";
-            case UNREACHABLE -> "no connection between " + ends;
+            case UNREACHABLE -> "communication failed between " + ends;
             case NODE_DOWN -> names(nodes) + (nodes.size() == 1 ? " was" : " were") + " down";
             case NO_SOURCE -> "a range has no source that is up, or too few, among " + names(nodes);
-            case METADATA_REJECTED -> "no majority of voters, with no connection between " + ends;
+            case METADATA_REJECTED -> "no majority of voters, and communication failed between " + ends;
             case MISSING_DATA -> names(nodes) + isOrAre(nodes) + " missing data";
             default -> shorten(failure.reason());
         };

@@ -1,8 +1,12 @@
 package io.ringsim.report;
 
+import static io.ringsim.spi.SessionRecord.Outcome.DURABLE;
+import static io.ringsim.spi.SessionRecord.Outcome.RETRY_REQUESTED;
+import static io.ringsim.spi.SessionRecord.Outcome.TRANSFERRED;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.history.RunActivity;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.node.Mode;
@@ -35,6 +39,21 @@ class MilestonesTest {
                 .skip(1)
                 .map(Play.Milestone::title)
                 .toList();
+    }
+
+    @Test
+    void aFailedStreamCountsItsAcknowledgedAndItsTransferredFiles() {
+        var n2 = new NodeId("n2");
+        var at = ofSeconds(2);
+        var outcomes = List.of(DURABLE, TRANSFERRED, TRANSFERRED, RETRY_REQUESTED);
+        var files = outcomes.stream()
+                .map(outcome -> new RunEvent.FileEnded(at, N1, N1, "ks.t", 0, "1", 1024, 1, outcome))
+                .toList();
+        var start = new RunEvent.SessionPrepared(at, N1, "move", "p", n2, 4, 4096, 4, 4096, 1);
+        var session = new RunActivity.Session(0, "", start, Optional.empty(), List.of(0L, 0L), files);
+
+        assertThat(PlayedSessions.describeFailedProgress(session))
+                .isEqualTo("1 KiB of 8 KiB had been acknowledged, and another 2 KiB had been transferred");
     }
 
     @Test
