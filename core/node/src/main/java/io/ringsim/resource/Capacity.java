@@ -41,6 +41,10 @@ public final class Capacity {
     private int pacedCount;
     private int unpacedCount;
     private double load;
+    private double largestLoad;
+
+    /** The number of paced transfers in the last allocation, each weighted by its load relative to the largest one. */
+    private double competitors = Double.POSITIVE_INFINITY;
     /** The time of other bulk work for which the paced transfers have not yet made room. */
     private double backlogNanos;
 
@@ -116,6 +120,7 @@ public final class Capacity {
         pacedCount = 0;
         unpacedCount = 0;
         load = 0;
+        largestLoad = 0;
     }
 
     void addPaced(LongConsumer observer) {
@@ -129,6 +134,8 @@ public final class Capacity {
 
     void addLoad(double share) {
         load += share;
+        largestLoad = Math.max(largestLoad, share);
+        competitors = load > 0 ? load / largestLoad : competitors;
     }
 
     /** Returns the share of the time that the paced transfers may use. During a backlog, also requests new rates for later. */
@@ -145,7 +152,7 @@ public final class Capacity {
     /** Returns the fair share of the unpaced work, which counts as at least one transfer. */
     private double unpacedShare() {
         double others = Math.max(1, unpacedCount);
-        return others / (others + pacedCount);
+        return others / (others + Math.min(pacedCount, competitors));
     }
 
     /** Accounts for the time since the last update, in which the share that paced transfers left unused has reduced the backlog. */

@@ -3,6 +3,7 @@ package io.ringsim.resource;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.resource.Capacity.Use;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,18 +11,27 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Divides resources among paced transfers by max-min fairness: all rates rise together, and each rate stops rising when
- * one of the resources of its transfer is full. The rates equal the mean throughput that the transfers would get by sending
- * chunks of equal size through FIFO queues. {@link Capacity} defines paced and unpaced transfers. Not thread-safe.
+ * Divides resources among paced transfers by max-min fairness. The transfers that a resource limits get equal shares of its
+ * time, as in the queue of a disk, so cheap reads do not wait for slow writes. {@link Capacity} defines paced and unpaced
+ * transfers. Not thread-safe.
  */
 public final class FairShares {
     /** Rates that differ by less than this factor stop rising together. */
     private static final double EQUALITY_FACTOR = 1 + 1e-9;
 
-    /** The time of a resource that is not allocated yet, and the cost of the transfers whose rates still rise. */
+    /** The time of a resource that is not allocated yet, and the transfers whose rates still rise. */
     private static final class Remainder {
         private double share;
-        private double nanosPerByte;
+        private int transfers;
+
+        /** Whether one of these transfers is limited elsewhere, and so leaves a part of its share to the others. */
+        private boolean hasSurplus;
+
+        double rateAt(Use use) {
+            return use.nanosPerByte() > 0
+                    ? Math.max(0, share) / transfers / use.nanosPerByte()
+                    : Double.POSITIVE_INFINITY;
+        }
     }
 
     private final LongConsumer onChange;
@@ -50,20 +60,17 @@ public final class FairShares {
         rising.set(0, rates.length);
         while (!rising.isEmpty()) {
             int[] transfers = rising.stream().toArray();
-            sumCosts(paced, transfers);
-
-            double lowestRate = Double.POSITIVE_INFINITY;
+            countTransfers(paced, transfers);
             for (int transfer : transfers) {
                 rates[transfer] = highestRate(paced.get(transfer));
-                lowestRate = Math.min(lowestRate, rates[transfer]);
+                for (var use : paced.get(transfer)) {
+                    remainderOf(use).hasSurplus |= use.nanosPerByte() > 0 && !isLimitedBy(use, rates[transfer]);
+                }
             }
 
-            // The slowest transfers have filled a resource, so their rates are final.
-            for (int transfer : transfers) {
-                if (rates[transfer] <= lowestRate * EQUALITY_FACTOR) {
-                    rising.clear(transfer);
-                    paced.get(transfer).forEach(use -> consume(use, rates[transfer]));
-                }
+            for (int transfer : finalTransfers(paced, transfers, rates)) {
+                rising.clear(transfer);
+                paced.get(transfer).forEach(use -> consume(use, rates[transfer]));
             }
         }
         return rates;
@@ -94,16 +101,33 @@ public final class FairShares {
         }
     }
 
-    /** Sets the cost of each resource to the total of the transfers with the given indexes. */
-    private void sumCosts(List<List<Use>> paced, int[] transfers) {
+    /** Counts the transfers with the given indexes on each resource that they need. */
+    private void countTransfers(List<List<Use>> paced, int[] transfers) {
         for (var remainder : remainders.values()) {
-            remainder.nanosPerByte = 0;
+            remainder.transfers = 0;
+            remainder.hasSurplus = false;
         }
         for (int transfer : transfers) {
             for (var use : paced.get(transfer)) {
-                remainderOf(use).nanosPerByte += use.nanosPerByte();
+                remainderOf(use).transfers += use.nanosPerByte() > 0 ? 1 : 0;
             }
         }
+    }
+
+    /** Returns the transfers that fill a resource, or else the slowest one, because the limits then depend on each other. */
+    private int[] finalTransfers(List<List<Use>> paced, int[] transfers, double[] rates) {
+        int[] filling = Arrays.stream(transfers)
+                .filter(transfer -> paced.get(transfer).stream()
+                        .anyMatch(use -> !remainderOf(use).hasSurplus && isLimitedBy(use, rates[transfer])))
+                .toArray();
+        int slowest = Arrays.stream(transfers)
+                .reduce((one, other) -> rates[other] < rates[one] ? other : one)
+                .orElseThrow();
+        return filling.length > 0 ? filling : new int[] {slowest};
+    }
+
+    private boolean isLimitedBy(Use use, double rate) {
+        return remainderOf(use).rateAt(use) <= rate * EQUALITY_FACTOR;
     }
 
     /**
@@ -121,14 +145,11 @@ public final class FairShares {
         return rate;
     }
 
-    /** Returns the rate at which the first of the resources is full, if all rates that still rise are equal. */
+    /** Returns the rate at which a transfer has used up its share of one of its resources. */
     private double highestRate(List<Use> uses) {
         double rate = Double.POSITIVE_INFINITY;
         for (var use : uses) {
-            var remainder = remainderOf(use);
-            if (use.nanosPerByte() > 0) {
-                rate = Math.min(rate, Math.max(0, remainder.share) / remainder.nanosPerByte);
-            }
+            rate = Math.min(rate, remainderOf(use).rateAt(use));
         }
         return rate;
     }
