@@ -74,6 +74,11 @@ final class HintDelivery {
     /** Whether the round waits for a replica or for the throttle. */
     private boolean isWaiting;
 
+    /** The batch that the latest pause pays for, and the throttle of that pause in bytes per second. */
+    private @Nullable Batch lastBatch;
+
+    private double pausedRate;
+
     private int maxHintsPerBatch = 1;
 
     /** The replica of the most recent failed delivery. Rounds start with the replica after it. */
@@ -245,7 +250,21 @@ final class HintDelivery {
             return;
         }
         maxHintsPerBatch = batch.hasRejection ? 1 : Math.min(2 * maxHintsPerBatch, MAX_BATCH_HINTS);
-        var pause = timeFor(batch.bytes, bytesPerSecond()).minusNanos(clock.nanos() - batch.startNanos);
+        pauseAfter(batch);
+    }
+
+    /** Applies a new throttle to the pause that is running. */
+    void maybeUpdatePause() {
+        if (timers.isTimerActive(Timer.NEXT_BATCH) && pausedRate != bytesPerSecond()) {
+            timers.cancel(Timer.NEXT_BATCH);
+            pauseAfter(requireNonNull(lastBatch));
+        }
+    }
+
+    private void pauseAfter(Batch batch) {
+        lastBatch = batch;
+        pausedRate = bytesPerSecond();
+        var pause = timeFor(batch.bytes, pausedRate).minusNanos(clock.nanos() - batch.startNanos);
         if (batch.hasRejection) {
             pause = Collections.min(List.of(pause, MAX_PAUSE_AFTER_REJECTION));
         }

@@ -228,6 +228,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private Behavior<Command> onRingChanged(RingChanged change) {
         targets.onRingChanged(change.ring());
         transfer.onRingChanged();
+        delivery.maybeUpdatePause(); // a change of the settings also sends this message
         return makeProgress();
     }
 

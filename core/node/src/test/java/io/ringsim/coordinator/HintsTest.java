@@ -15,10 +15,12 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
+import io.ringsim.node.Node;
 import io.ringsim.node.SmallRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -231,6 +233,26 @@ class HintsTest {
             ring.runFor(Duration.ofSeconds(20));
 
             assertThat(heldBy(ring, "n3")).isBetween(1L, WRITES / 2L);
+        }
+    }
+
+    @Test
+    void aRaisedThrottleEndsThePauseAfterALargeHint() {
+        try (var ring = new SmallRing(1, 3)) {
+            ring.requests = ring.requests.withHints(HintSettings.defaults().withThrottle(100));
+            ring.members(3);
+            ring.crash("n3");
+            ring.runFor(MINUTE);
+            writeLarge(ring, 100_000);
+            ring.start("n3");
+            ring.runFor(Duration.ofSeconds(20));
+            assertThat(heldBy(ring, "n3")).isLessThan(WRITES);
+
+            var raised = ring.requests.withHints(HintSettings.defaults().withThrottle(0));
+            ring.tell("n1", new Node.Reconfigure(raised, new RangeStreamer.Extension() {}, 0));
+            ring.runFor(Duration.ofSeconds(1));
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
         }
     }
 

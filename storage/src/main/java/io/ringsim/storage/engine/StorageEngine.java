@@ -170,7 +170,7 @@ public final class StorageEngine implements Closeable {
         return tables;
     }
 
-    /** Changes the throttle of compactions, from the next step of those in progress. 0 means no limit. */
+    /** Changes the throttle of compactions, within a second also of those in progress. 0 means no limit. */
     public void setCompactionThroughput(long bytesPerSecond) {
         context.compaction()
                 .updateAndGet(old -> new CompactionSettings(old.strategy(), old.automatic(), bytesPerSecond));

@@ -49,6 +49,16 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     /** Signals that the disk has copied the slice with this number. */
     private record SliceCopied(long slice, long bytes) implements Signal {}
 
+    /** A slice that waits for the disk, and for the throttle from {@code startNanos} on. */
+    private record Slice(
+            long number, long bytes, long diskEndNanos, long throttledBytes, long startNanos, long throttleNanos) {
+        /** Returns the bytes that have not passed the throttle at a time. */
+        long throttledBytesAt(long now) {
+            long remainingNanos = startNanos + throttleNanos - now;
+            return remainingNanos <= 0 ? 0 : (long) ((double) throttledBytes * remainingNanos / throttleNanos);
+        }
+    }
+
     /** Signals that a compaction may be due, or that a snapshot may have expired. */
     private enum Check implements Signal {
         COMPACTIONS,
@@ -85,6 +95,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
      * The number of the current slice. Incrementing it abandons that slice, whose {@link SliceCopied} is then ignored.
      */
     private long lastSlice;
+
+    private @Nullable Slice runningSlice;
 
     /** The time of the scheduled check for compactions, which runs only while a fault keeps the disk full. */
     private long nextCheckNanos;
@@ -361,8 +373,17 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onSetCompactionThroughput(Maintenance.SetCompactionThroughput throughput) {
+        if (throughput.bytesPerSecond() == settings.cleanupBytesPerSecond()) {
+            return this;
+        }
         settings = settings.withCleanupBytesPerSecond(throughput.bytesPerSecond());
         disk.configure(settings);
+        disk.pacer().end();
+        var slice = runningSlice;
+        if (slice != null && slice.number() == lastSlice && disk.isRewriting()) {
+            lastSlice++;
+            throttleSlice(slice.bytes(), slice.throttledBytesAt(clock.nanos()), slice.diskEndNanos());
+        }
         return this;
     }
 
@@ -543,12 +564,20 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 disk.pacer().pace(bytes, threads, settings, length -> self.tell(new SliceCopied(number, length)));
         if (!isLargeStep) {
             long sliceBytes = Math.min(SLICE_BYTES, bytes);
-            long nanos = Math.max(
-                    disk.pacer().startSlice(sliceBytes, threads, settings),
-                    disk.queue().transfer(clock.nanos(), settings.copyNanos(sliceBytes)));
-            getContext().scheduleOnce(Duration.ofNanos(nanos), self, new SliceCopied(number, sliceBytes));
+            long diskNanos = disk.queue().transfer(clock.nanos(), settings.copyNanos(sliceBytes));
+            throttleSlice(sliceBytes, sliceBytes, clock.nanos() + diskNanos);
         }
         return this;
+    }
+
+    /** Schedules the end of the current slice, of which some bytes have yet to pass the throttle. */
+    private void throttleSlice(long bytes, long throttledBytes, long diskEndNanos) {
+        long now = clock.nanos();
+        long throttleNanos =
+                disk.pacer().startSlice(throttledBytes, disk.rewrites().threads(), settings);
+        runningSlice = new Slice(lastSlice, bytes, diskEndNanos, throttledBytes, now, throttleNanos);
+        var delay = Duration.ofNanos(Math.max(throttleNanos, diskEndNanos - now));
+        getContext().scheduleOnce(delay, getContext().getSelf(), new SliceCopied(lastSlice, bytes));
     }
 
     /** Ends the running cleanup, if any: replies to its requester with the result, and restarts the compactions. */

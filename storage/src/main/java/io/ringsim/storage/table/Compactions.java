@@ -288,10 +288,25 @@ final class Compactions {
     }
 
     private void scheduleStep(CompactionTask compaction, Io.Outcome<? super Long> outcome) {
+        scheduleStep(compaction, compaction.excessBytes(), outcome);
+    }
+
+    /**
+     * Delays a step for its own bytes, and for those that the previous step read beyond its limit. A long delay passes a
+     * second at a time, so that a new throughput applies to the rest.
+     */
+    private void scheduleStep(CompactionTask compaction, long excessBytes, Io.Outcome<? super Long> outcome) {
+        long throughput = context.currentCompaction().throughput();
+        if (throughput > 0 && excessBytes > throughput) {
+            Io.Outcome<Long> waited = Io.Outcome.of(rest -> scheduleStep(compaction, rest, outcome), outcome::failed);
+            context.io()
+                    .runAfter(Duration.ofSeconds(1), Io.TaskQueue.COMPACTION, () -> excessBytes - throughput, waited);
+            return;
+        }
         Io.Outcome<StepResult> stepOutcome =
                 Io.Outcome.of(result -> onStepEnded(compaction, result, outcome), outcome::failed);
         context.io()
-                .runAfter(throttleDelay(compaction), Io.TaskQueue.COMPACTION, () -> runStep(compaction), stepOutcome);
+                .runAfter(throttleDelay(excessBytes), Io.TaskQueue.COMPACTION, () -> runStep(compaction), stepOutcome);
     }
 
     private void onStepEnded(CompactionTask compaction, StepResult result, Io.Outcome<? super Long> outcome) {
@@ -322,9 +337,9 @@ final class Compactions {
     }
 
     /** Returns the delay before each step that limits reads to the compaction throughput. */
-    private Duration throttleDelay(CompactionTask compaction) {
+    private Duration throttleDelay(long excessBytes) {
         long throughput = context.currentCompaction().throughput();
-        double bytes = (double) (stepBytes() + compaction.excessBytes());
+        double bytes = (double) (stepBytes() + excessBytes);
         return throughput == 0 ? Duration.ZERO : Duration.ofNanos((long) (bytes * NANOS_PER_SECOND / throughput));
     }
 
