@@ -15,6 +15,10 @@ final class SendWindow {
     private final Clock clock;
     private final LongConsumer onWaited;
     private long creditBytes;
+
+    /** The receiver's window, which is its first credit. */
+    private long windowBytes = Long.MAX_VALUE;
+
     private @Nullable Waiting waiting;
 
     /**
@@ -38,6 +42,7 @@ final class SendWindow {
 
     synchronized void grant(long bytes) {
         creditBytes += bytes;
+        windowBytes = windowBytes == Long.MAX_VALUE ? bytes : windowBytes;
         var next = waiting;
         if (next == null) {
             return;
@@ -62,7 +67,9 @@ final class SendWindow {
     }
 
     private boolean tryTake(Piece piece) {
-        if (piece.length() > creditBytes) {
+        // A receiver with other settings may never grant a whole chunk, but it holds back less than half of its window.
+        long neededBytes = piece.isPaced() ? piece.length() : Math.min(piece.length(), windowBytes / 2);
+        if (neededBytes > creditBytes) {
             return false;
         }
         creditBytes -= piece.length();

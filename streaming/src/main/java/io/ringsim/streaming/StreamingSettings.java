@@ -1,11 +1,14 @@
 package io.ringsim.streaming;
 
+import io.ringsim.input.MalformedTextException;
+import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;
 import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -138,6 +141,30 @@ public record StreamingSettings(
                         + " bytes; they must satisfy 1 <= min <= max, and the window must hold four chunks but is "
                         + windowBytes);
             }
+        }
+
+        /** Returns a copy with another largest chunk, and with a larger window if four such chunks need one. */
+        @API(status = API.Status.INTERNAL)
+        public Chunks withChunkBytes(int bytes) {
+            return new Chunks(
+                    Math.min(DEFAULT.bytesMin, bytes), bytes, Math.max(windowBytes, MIN_CHUNKS_PER_WINDOW * bytes));
+        }
+
+        /**
+         * Returns a copy with another window.
+         *
+         * @throws MalformedTextException if the window holds fewer than four chunks
+         */
+        @API(status = API.Status.INTERNAL)
+        public Chunks withWindowBytes(long bytes) {
+            if (bytes < MIN_CHUNKS_PER_WINDOW * bytesMax) {
+                throw new MalformedTextException(
+                        "a window of " + Units.formatSize(bytes) + " holds fewer than four chunks of "
+                                + Units.formatSize(bytesMax),
+                        "use at least " + Units.formatSize(MIN_CHUNKS_PER_WINDOW * bytesMax)
+                                + ", or lower the stream chunk size");
+            }
+            return new Chunks(bytesMin, bytesMax, bytes);
         }
 
         /**

@@ -438,6 +438,13 @@ public final class HostKeys {
         boolean hasStreamPort = application.isEmpty()
                 || isChanged("stream-port")
                 || internodeTls().isSet();
+        if (hasStreamPort && keys.hasPath(SettingTable.STREAM_WINDOW.hostKey())) {
+            report(
+                    keys.getValue(SettingTable.STREAM_WINDOW.hostKey()).origin(),
+                    Severity.WARNING,
+                    "stream-window has no effect on data channels, whose window is that of TCP",
+                    "remove it, and set the TCP buffers of the system, such as net.ipv4.tcp_rmem and tcp_wmem");
+        }
         return hasStreamPort ? settings.withChannels(channels()) : settings;
     }
 

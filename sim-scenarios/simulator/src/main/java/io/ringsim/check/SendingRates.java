@@ -32,8 +32,7 @@ import java.util.function.BiFunction;
  * limit. If the limit has changed, the chunks of each period are also compared with the limit of that period.
  */
 public final class SendingRates implements NetworkObserver {
-    /** The tolerance in bytes: the throttle delays the next chunk, so the last chunk before a pause takes no time. */
-    private static final long SLACK_BYTES = 2 << 20;
+    private static final long SLACK_BYTES_MIN = 2 << 20;
 
     private static final double RATE_TOLERANCE = 1.02;
 
@@ -61,11 +60,17 @@ public final class SendingRates implements NetworkObserver {
     private record Flow(Period period, SessionId session, NodeId to) {}
 
     private final RingInspector ring;
+
+    /** The tolerance in bytes: the throttle delays the next chunk, so the last chunk before a pause takes no time. */
+    private final long slackBytes;
+
     private final Map<Period, Sent> sentByPeriod = new LinkedHashMap<>();
     private final Set<Flow> seenFlows = new HashSet<>();
 
     public SendingRates(RingInspector ring) {
         this.ring = ring;
+        this.slackBytes = Math.max(
+                SLACK_BYTES_MIN, 2L * ring.settings().streaming().chunks().bytesMax());
     }
 
     /** The first chunk of a session in a period does not count, because it may have passed the previous throttle. */
@@ -80,10 +85,10 @@ public final class SendingRates implements NetworkObserver {
     }
 
     List<Violation> findViolations(List<SessionRun> sessions) {
-        var violations = new ArrayList<>(findExcessiveRates(sessions, this::highestLimit));
+        var violations = new ArrayList<>(findExcessiveRates(sessions, this::highestLimit, slackBytes));
         sentByPeriod.forEach((period, sent) -> {
             if (ring.node(period.node()).tunings(Duration.ZERO, ring.now()).size() > 1) {
-                checkRate(period.node(), sent, highestLimit(period.node(), sent))
+                checkRate(period.node(), sent, highestLimit(period.node(), sent), slackBytes)
                         .ifPresent(violations::add);
             }
         });
@@ -110,7 +115,8 @@ public final class SendingRates implements NetworkObserver {
     }
 
     /** Returns one violation per node that exceeded its limit. */
-    static List<Violation> findExcessiveRates(List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits) {
+    static List<Violation> findExcessiveRates(
+            List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits, long slackBytes) {
         SortedMap<NodeId, Sent> sent = new TreeMap<>();
         for (var session : sessions) {
             sent.merge(session.node(), Sent.of(session, session.bytesSent()), Sent::plus);
@@ -118,13 +124,13 @@ public final class SendingRates implements NetworkObserver {
         }
         var violations = new ArrayList<Violation>();
         sent.forEach((node, total) ->
-                checkRate(node, total, limits.apply(node, total)).ifPresent(violations::add));
+                checkRate(node, total, limits.apply(node, total), slackBytes).ifPresent(violations::add));
         return violations;
     }
 
-    private static Optional<Violation> checkRate(NodeId node, Sent sent, Rate limit) {
+    private static Optional<Violation> checkRate(NodeId node, Sent sent, Rate limit, long slackBytes) {
         if (limit.isUnlimited()
-                || sent.bytes() <= limit.bytesPerSecond() * sent.seconds() * RATE_TOLERANCE + SLACK_BYTES) {
+                || sent.bytes() <= limit.bytesPerSecond() * sent.seconds() * RATE_TOLERANCE + slackBytes) {
             return Optional.empty();
         }
         var message = String.format(

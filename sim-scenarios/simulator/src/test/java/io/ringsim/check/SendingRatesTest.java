@@ -29,7 +29,8 @@ class SendingRatesTest {
     }
 
     private static List<String> tooFast(SessionRun... sessions) {
-        return SendingRates.findExcessiveRates(List.of(sessions), (node, sent) -> new Rate(10_000_000)).stream()
+        return SendingRates.findExcessiveRates(List.of(sessions), (node, sent) -> new Rate(10_000_000), 2 << 20)
+                .stream()
                 .map(Violation::message)
                 .toList();
     }

@@ -52,7 +52,7 @@ class SettingSourcesTest {
 
     /** Returns a valid value that is not the default. */
     private static String sample(Setting<?> setting) {
-        return Stream.of("7s", "7MiB/s", "7MiB", "7", "0.25", "true", "false", "group(15ms)", "95p")
+        return Stream.of("7s", "7MiB/s", "7MiB", "700KiB", "7", "0.25", "true", "false", "group(15ms)", "95p")
                 .filter(text -> isValid(setting, text) && !text.equals(setting.text(DEFAULTS)))
                 .findFirst()
                 .orElseThrow();
@@ -142,7 +142,9 @@ class SettingSourcesTest {
 
         var config = HostConfig.read(Path.of(file("host.conf", text.formatted(setting.hostKey(), sample(setting)))));
 
-        assertThat(config.warnings()).isEmpty();
+        assertThat(config.warnings())
+                .hasSize(setting.equals(SettingTable.STREAM_WINDOW) ? 1 : 0)
+                .allMatch(warning -> warning.toString().contains("no effect on data channels"));
         assertThat(setting.text(config.settings().tuning())).isEqualTo(sample(setting));
     }
 

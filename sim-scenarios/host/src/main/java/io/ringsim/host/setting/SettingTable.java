@@ -12,11 +12,13 @@ import static io.ringsim.host.setting.SettingType.size;
 
 import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.data.SpeculativeRetry;
+import io.ringsim.network.remote.HostNetworkSettings;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.SizeTiered;
+import io.ringsim.streaming.StreamingSettings.Chunks;
 import io.ringsim.streaming.Throughput;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +115,23 @@ public final class SettingTable {
             List.of("2", "3"),
             tuning -> tuning.streaming().streamingConnectionsPerHost(),
             (tuning, sessions) -> tuning.with(tuning.streaming().withStreamingConnectionsPerHost(sessions)));
+
+    public static final Setting<Long> STREAM_CHUNK_SIZE = define(
+            "stream_chunk_size",
+            size(4 << 10, 4 << 20),
+            "The largest chunk of a streamed file, from 4KiB to 4MiB. Small files use smaller chunks, down to 64KiB. Cassandra has no such setting.",
+            List.of("256KiB", "512KiB"),
+            tuning -> (long) chunks(tuning).bytesMax(),
+            (tuning, bytes) -> withChunks(tuning, chunks(tuning).withChunkBytes(bytes.intValue())));
+
+    /** At most half of the bytes that a host queues for another one, beyond which it closes their connections. */
+    public static final Setting<Long> STREAM_WINDOW = define(
+            "stream_window",
+            size(16 << 10, HostNetworkSettings.defaults().queueBytesMax() / 2),
+            "The bytes that a receiver lets each session have in flight, from four chunks to 128MiB. The default grows to four chunks. Data channels use the window of TCP instead.",
+            List.of("16MiB", "32MiB"),
+            tuning -> chunks(tuning).windowBytes(),
+            (tuning, bytes) -> withChunks(tuning, chunks(tuning).withWindowBytes(bytes)));
 
     public static final Setting<Duration> STREAMING_SOCKET_TIMEOUT = define(
             "streaming_socket_timeout",
@@ -414,6 +433,14 @@ public final class SettingTable {
                     (isSeparate ? "always has a" : "has no") + " separate limit for entire SSTables",
                     isSeparate ? "use a rate" : "use profile 4.1 or later");
         }
+    }
+
+    private static Chunks chunks(Tuning tuning) {
+        return tuning.streaming().chunks();
+    }
+
+    private static Tuning withChunks(Tuning tuning, Chunks chunks) {
+        return tuning.with(tuning.streaming().withChunks(chunks));
     }
 
     private static Throughput limits(Tuning tuning) {
