@@ -31,6 +31,8 @@ final class ChunkReceiver {
     private record Demand(long bytes) implements Element {}
 
     private final SessionStreams streams;
+    private final Pacer pacer;
+    private final Pacer.Flow flow;
     private final BoundedSourceQueue<Element> chunks;
 
     // Used only by the session's actor.
@@ -45,7 +47,8 @@ final class ChunkReceiver {
     ChunkReceiver(SessionStreams streams, Pacer pacer) {
         this.streams = streams;
         this.reception = new FileReception(streams.wire.peer(), streams.limits, streams::tell);
-        var flow = new Pacer.Flow(streams.id, streams.wire.peer(), streams.wire.self());
+        this.pacer = pacer;
+        this.flow = new Pacer.Flow(streams.id, streams.wire.peer(), streams.wire.self());
         this.chunks = streams.run(SessionStreams.<Element>queue()
                 .map(this::maybeGrantCredit)
                 .collectType(ReceivedChunk.class)
@@ -137,7 +140,7 @@ final class ChunkReceiver {
     private boolean rewindIfCorrupt(ReceivedChunk arrival, ActorRef<Object> replyTo) {
         var file = arrival.file();
         boolean hasCorruptFileEnded =
-                reception.recordConsumed(file, arrival.end(), arrival.chunk().isPaced());
+                reception.recordConsumed(file, arrival.end(), arrival.chunk().isPaced() || pacer.watchesProgress(flow));
         if (!hasCorruptFileEnded) {
             return false;
         }

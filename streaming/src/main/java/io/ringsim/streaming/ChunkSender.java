@@ -4,16 +4,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import akka.actor.typed.ActorRef;
 import akka.stream.BoundedSourceQueue;
-import io.ringsim.resource.Capacity;
 import io.ringsim.storage.StreamStore.ChunkRead;
 import io.ringsim.storage.StreamStore.IoFailed;
 import io.ringsim.storage.StreamStore.Read;
-import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.Piece.Outgoing;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Credit;
 import io.ringsim.streaming.StreamSession.ContentFailed;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -106,15 +103,10 @@ final class ChunkSender {
                 piece.isFirst(),
                 piece.file().chunkBytes(),
                 streamBytes.get(),
-                now -> throttleUses(file, now));
+                streams.limits.throttles().stalls(),
+                now -> streams.limits.throttles().uses(file, streams.wire.toOtherDatacenter(), now));
         return pacer.pace(
                 rest, length -> stepWindow.take(piece.withPacedLength(length)).thenAccept(replyTo::tell));
-    }
-
-    private List<Capacity.Use> throttleUses(StreamableFile file, long now) {
-        return streams.limits.throttles().forFile(file, streams.wire.toOtherDatacenter()).stream()
-                .map(throttle -> throttle.use(now))
-                .toList();
     }
 
     private boolean read(Piece piece, ActorRef<Object> replyTo) {
@@ -146,7 +138,8 @@ final class ChunkSender {
                 piece.isPaced(),
                 piece.corrupt(),
                 piece.content()));
-        if (progress.tryClaimReport(piece.end(), outgoing.file().bytes(), piece.isPaced())) {
+        if (progress.tryClaimReport(
+                piece.end(), outgoing.file().bytes(), piece.isPaced() || pacer.watchesProgress(flow))) {
             streams.tell(piece.progress());
         }
         if (piece.end() == outgoing.file().bytes()) {

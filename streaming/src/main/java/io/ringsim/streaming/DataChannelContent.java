@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * channel unblocks the thread.
  */
 final class DataChannelContent implements SessionContent {
+    private static final int CHUNKS_PER_PIECE = 4;
     private static final int MAX_PIECE_BYTES = 4 << 20;
     private static final Logger LOG = LoggerFactory.getLogger(DataChannelContent.class);
 
@@ -93,15 +94,11 @@ final class DataChannelContent implements SessionContent {
                 .build());
     }
 
-    /**
-     * Returns the granularity of throttling, reads and progress reports: at most one second of data at the lowest rate
-     * limit. With larger pieces, a throttled stream would alternate between bursts and pauses that look like a stall.
-     */
+    /** Returns the size of the largest piece. A policy changes the rate often, and so needs smaller pieces. */
     private int pieceBytes() {
         var settings = streams.limits.settings();
-        // A policy can lower the rate later, as far as pieces of the size of a chunk allow.
-        int maxBytes = settings.hasPolicyPlugin() ? settings.chunks().bytesMax() : MAX_PIECE_BYTES;
-        return (int) Math.min(maxBytes, streams.limits.throttles().lowestRate(streams.wire.toOtherDatacenter()));
+        int chunks = settings.hasPolicyPlugin() ? 1 : CHUNKS_PER_PIECE;
+        return Math.min(MAX_PIECE_BYTES, chunks * settings.chunks().bytesMax());
     }
 
     @Override

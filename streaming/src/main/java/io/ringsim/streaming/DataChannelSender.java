@@ -2,9 +2,7 @@ package io.ringsim.streaming;
 
 import static java.util.Objects.requireNonNull;
 
-import akka.NotUsed;
 import akka.actor.typed.ActorRef;
-import akka.japi.Pair;
 import akka.stream.ActorAttributes;
 import akka.stream.BoundedSourceQueue;
 import akka.stream.javadsl.Source;
@@ -22,7 +20,6 @@ import io.ringsim.streaming.channel.DataChannels;
 import io.ringsim.streaming.channel.OutboundChannel;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +45,7 @@ final class DataChannelSender {
     DataChannelSender(SessionStreams streams, DataChannels.Connector connector) {
         this.streams = streams;
         this.progress = new ProgressMeter(streams.limits);
+        streams.limits.throttles().onDataChannel();
         streams.closing().thenRun(() -> DataChannelContent.close(connector));
         var opened = Source.single(streams.selectionId).via(new AskStage<>(this::open, this::onOpened));
         var connected = Source.completionStage(address).map(listening -> connect(connector, listening));
@@ -55,8 +53,8 @@ final class DataChannelSender {
         var preparation = opened.zip(connected).mapConcat(ready -> List.<Outgoing>of());
         this.files = streams.run(SessionStreams.<Outgoing>queue()
                 .prepend(preparation)
-                .flatMapConcat(DataChannelSender::splitIntoPieces)
-                .mapAsync(1, streams::throttle)
+                .map(Piece::first)
+                .via(new AskStage<>(this::awaitThrottles, (piece, allowed) -> (Piece) allowed, Piece::next))
                 .map(this::write)
                 .to(streams.endSink(() -> {}))
                 .withAttributes(ActorAttributes.dispatcher(DISPATCHER)));
@@ -72,9 +70,20 @@ final class DataChannelSender {
         }
     }
 
-    private static Source<Piece, NotUsed> splitIntoPieces(Outgoing outgoing) {
-        return Source.unfold(
-                Optional.of(Piece.first(outgoing)), next -> next.map(piece -> Pair.create(piece.next(), piece)));
+    /**
+     * Replies with the piece when it may be sent, shortened to one second of data at the lowest rate. With larger pieces, a
+     * throttled stream would alternate between bursts and pauses that look like a stall.
+     */
+    private boolean awaitThrottles(Piece piece, ActorRef<Object> replyTo) {
+        long rate = streams.limits.throttles().lowestRate(streams.wire.toOtherDatacenter());
+        streams.throttle(rate == 0 ? piece : piece.limitedTo(rate))
+                .thenAccept(
+                        allowed -> replyTo.tell(allowed.limitedTo(lowestLimit()))); // it may have been cut meanwhile
+        return true;
+    }
+
+    private long lowestLimit() {
+        return streams.limits.throttles().limits().lowestLimit(streams.wire.toOtherDatacenter());
     }
 
     private boolean open(String selectionId, ActorRef<Object> replyTo) {

@@ -35,6 +35,7 @@ public interface Pacer {
      * @param isFirst whether that chunk starts the file, or a retry
      * @param chunkBytes the size of a chunk that is not paced
      * @param streamBytes the size of all files that the flow has been given so far
+     * @param stalls how often the node's policy has cut its rate to less than a tenth
      * @param throttles returns the rate limits at a time
      */
     record Rest(
@@ -44,6 +45,7 @@ public interface Pacer {
             boolean isFirst,
             int chunkBytes,
             long streamBytes,
+            long stalls,
             LongFunction<List<Capacity.Use>> throttles) {
         /** Returns the bytes from the offset to the end of the file. */
         public long bytes() {
@@ -58,6 +60,11 @@ public interface Pacer {
      *     grant less credit than this length, which shortens the step.
      */
     boolean pace(Rest rest, LongConsumer onReady);
+
+    /** Returns whether the ends of a flow must report their progress after each chunk. */
+    default boolean watchesProgress(Flow flow) {
+        return false;
+    }
 
     /** Registers a file that a flow will send. */
     default void onFileQueued(Flow flow, StreamableFile file) {}

@@ -48,6 +48,10 @@ record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes con
         return end() == file.file().bytes() ? Optional.empty() : Optional.of(at(file, end()));
     }
 
+    Piece limitedTo(long lengthMax) {
+        return new Piece(file, offset, Math.min(length, lengthMax), isPaced, content, corrupt);
+    }
+
     Piece withPacedLength(long pacedLength) {
         return new Piece(file, offset, pacedLength, /* isPaced= */ true, content, corrupt);
     }

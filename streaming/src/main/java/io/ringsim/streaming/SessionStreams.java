@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import akka.Done;
 import akka.NotUsed;
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.stream.AbruptStageTerminationException;
@@ -64,6 +65,9 @@ final class SessionStreams {
     private final CompletableFuture<Done> closing = new CompletableFuture<>();
     private @Nullable Materializer materializer;
 
+    /** The latest reservation of the sending stream. */
+    private volatile CompletableFuture<?> reservation = completedFuture(Done.done());
+
     SessionStreams(
             ActorContext<StreamSession.Command> context,
             SessionId id,
@@ -89,17 +93,17 @@ final class SessionStreams {
      * all sessions of a node share these limits, and an operator can change them at any time.
      */
     CompletionStage<Piece> throttle(Piece piece) {
-        long waitNanos = 0;
-        for (var throttle : limits.throttles().forFile(piece.file().file(), wire.toOtherDatacenter())) {
-            waitNanos = Math.max(
-                    waitNanos, throttle.reserve(piece.length(), limits.clock().nanos()));
+        var allowed = limits.throttles()
+                .reserve(piece.file().file(), piece.length(), wire.toOtherDatacenter(), this::schedule);
+        reservation = allowed;
+        if (isClosing()) {
+            allowed.cancel(/* mayInterruptIfRunning= */ false);
         }
-        if (waitNanos == 0) {
-            return completedFuture(piece);
-        }
-        var allowed = new CompletableFuture<Piece>();
-        requireNonNull(materializer).scheduleOnce(FiniteDuration.fromNanos(waitNanos), () -> allowed.complete(piece));
-        return allowed;
+        return allowed.thenApply(any -> piece);
+    }
+
+    private Cancellable schedule(Duration delay, Runnable task) {
+        return requireNonNull(materializer).scheduleOnce(FiniteDuration.fromNanos(delay.toNanos()), task);
     }
 
     /** Returns a sink that reports a failure of its stream to the session, and runs a task when the stream has ended. */
@@ -168,6 +172,7 @@ final class SessionStreams {
     /** Completes {@link #closing}. */
     void unblock() {
         closing.complete(Done.done());
+        reservation.cancel(/* mayInterruptIfRunning= */ false);
     }
 
     /** Stops the streams. */

@@ -1,67 +1,172 @@
 package io.ringsim.streaming;
 
-import io.ringsim.storage.StreamableFile;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import static io.ringsim.streaming.Throttle.INFINITE;
 
-/** The throttles that all sessions of a node share. */
+import akka.actor.Cancellable;
+import io.ringsim.resource.Capacity;
+import io.ringsim.runtime.Clock;
+import io.ringsim.storage.StreamableFile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The throttles that all sessions of a node share, and the content that waits for them. Thread-safe. */
 final class Throttles {
+    /**
+     * The longest time for which a cut of a limit stops the data channels. Their pieces from before the cut are so large
+     * that paying for them at the new rate could time a session out.
+     */
+    private static final long CHANNEL_WAIT_MAX_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final int STALL_FACTOR = 10;
+
+    /** Content that waits for its position in each of its throttles. */
+    private final class Reservation {
+        private final Map<Throttle, Double> positions = new LinkedHashMap<>();
+        private final CompletableFuture<@Nullable Void> allowed = new CompletableFuture<>();
+        private final BiFunction<Duration, Runnable, Cancellable> scheduler;
+        private @Nullable Cancellable timer;
+
+        Reservation(BiFunction<Duration, Runnable, Cancellable> scheduler) {
+            this.scheduler = scheduler;
+        }
+
+        /** Lets the content pass, or sets its timer for the current rates. */
+        void update() {
+            synchronized (Throttles.this) {
+                if (timer != null) {
+                    timer.cancel();
+                }
+                long wait = 0;
+                for (var position : positions.entrySet()) {
+                    wait = Math.max(wait, position.getKey().nanosUntil(position.getValue(), clock.nanos()));
+                }
+                if (wait == 0) {
+                    waiting.remove(this);
+                    allowed.complete(null);
+                } else if (wait != INFINITE) {
+                    timer = scheduler.apply(Duration.ofNanos(wait), this::update);
+                }
+            }
+        }
+    }
+
+    private final Clock clock;
     private final Throttle outbound = new Throttle();
     private final Throttle interDc = new Throttle();
     private final Throttle entireOutbound = new Throttle();
     private final Throttle entireInterDc = new Throttle();
-    private volatile Throughput limits = Throughput.UNLIMITED;
 
-    /** The limit that a {@link StreamPolicy} plug-in sets for all files; empty for the default policy. */
-    private final Optional<Throttle> ofPolicy;
+    /** Limits the sum of sections and entire SSTables to the rate of the {@link StreamPolicy}. */
+    private final Throttle total = new Throttle();
 
-    private volatile long policyRate = Long.MAX_VALUE;
+    private final List<Reservation> waiting = new ArrayList<>();
+    private Throughput limits;
+    private long policyRate = INFINITE;
+    private long stalls;
+    private boolean servesDataChannels;
 
-    Throttles(StreamingSettings settings) {
-        this.ofPolicy = settings.policy().map(any -> new Throttle());
-        setLimits(settings.throughput());
+    Throttles(StreamingSettings settings, Clock clock) {
+        this.clock = clock;
+        this.limits = settings.throughput();
+        applyRates(INFINITE);
     }
 
-    /** Sets the rate of the policy in bytes per second, or {@link Long#MAX_VALUE} for no limit. */
-    void setPolicyRate(long rate) {
+    /** Sets the rate of the policy in bytes per second: 0 for a pause, or {@link Long#MAX_VALUE} for no limit. */
+    synchronized void setPolicyRate(long rate) {
         if (rate != policyRate) {
+            stalls += rate < lowestRate(/* toOtherDatacenter= */ false) / STALL_FACTOR ? 1 : 0;
             policyRate = rate;
-            ofPolicy.orElseThrow().setRate(rate == Long.MAX_VALUE ? 0 : rate);
+            applyRates(INFINITE);
         }
     }
 
-    /** Returns the lowest rate that now applies to a peer, or {@link Long#MAX_VALUE} if there is no limit. */
-    long lowestRate(boolean toOtherDatacenter) {
+    synchronized long policyRate() {
+        return policyRate;
+    }
+
+    /** Returns how often the policy has cut the rate to less than a tenth. */
+    synchronized long stalls() {
+        return stalls;
+    }
+
+    boolean isPaused() {
+        return policyRate() == 0;
+    }
+
+    /** Returns the lowest rate that now applies to a peer: 0 in a pause, or {@link Long#MAX_VALUE} if there is no limit. */
+    synchronized long lowestRate(boolean toOtherDatacenter) {
         return Math.min(policyRate, limits.lowestLimit(toOtherDatacenter));
     }
 
-    Throughput limits() {
+    synchronized Throughput limits() {
         return limits;
     }
 
-    void setLimits(Throughput throughput) {
-        outbound.setRate(throughput.outbound());
-        interDc.setRate(throughput.interDc());
-        throughput.entire().ifPresent(entire -> {
-            entireOutbound.setRate(entire.outbound());
-            entireInterDc.setRate(entire.interDc());
-        });
+    synchronized void setLimits(Throughput throughput) {
         limits = throughput;
+        applyRates(servesDataChannels ? CHANNEL_WAIT_MAX_NANOS : INFINITE);
     }
 
-    /** Returns the throttles that apply to a file, depending on its type and destination. */
-    List<Throttle> forFile(StreamableFile file, boolean toOtherDatacenter) {
-        var configured = configuredFor(file, toOtherDatacenter);
-        return ofPolicy.isEmpty()
-                ? configured
-                : Stream.concat(configured.stream(), ofPolicy.stream()).toList();
+    /** Records that the node sends pieces whose size follows the limits. */
+    synchronized void onDataChannel() {
+        servesDataChannels = true;
     }
 
-    private List<Throttle> configuredFor(StreamableFile file, boolean toOtherDatacenter) {
-        if (file.isEntire() && limits.entire().isPresent()) {
-            return toOtherDatacenter ? List.of(entireOutbound, entireInterDc) : List.of(entireOutbound);
+    /**
+     * Reserves bytes of a file. Returns a future that completes when they may be sent, and that the caller cancels if its
+     * session ends. Dependent actions run under the lock of this object, and must not block.
+     *
+     * @param scheduler runs a task after a delay
+     */
+    synchronized CompletableFuture<@Nullable Void> reserve(
+            StreamableFile file,
+            long bytes,
+            boolean toOtherDatacenter,
+            BiFunction<Duration, Runnable, Cancellable> scheduler) {
+        var reservation = new Reservation(scheduler);
+        for (var throttle : forFile(file, toOtherDatacenter)) {
+            reservation.positions.put(throttle, throttle.reserve(bytes, clock.nanos()));
         }
-        return toOtherDatacenter ? List.of(outbound, interDc) : List.of(outbound);
+        waiting.removeIf(other -> other.allowed.isDone());
+        waiting.add(reservation);
+        reservation.update();
+        return reservation.allowed;
+    }
+
+    /** Returns the costs of a paced transfer of a file. */
+    synchronized List<Capacity.Use> uses(StreamableFile file, boolean toOtherDatacenter, long now) {
+        return forFile(file, toOtherDatacenter).stream()
+                .map(throttle -> throttle.use(now))
+                .toList();
+    }
+
+    private List<Throttle> forFile(StreamableFile file, boolean toOtherDatacenter) {
+        if (file.isEntire() && limits.entire().isPresent()) {
+            return toOtherDatacenter ? List.of(entireOutbound, entireInterDc, total) : List.of(entireOutbound, total);
+        }
+        return toOtherDatacenter ? List.of(outbound, interDc, total) : List.of(outbound, total);
+    }
+
+    private void applyRates(long waitMaxNanos) {
+        long now = clock.nanos();
+        var entire = limits.entire().orElse(Throughput.UNLIMITED);
+        outbound.setRate(rateFor(limits.outbound()), now, waitMaxNanos);
+        interDc.setRate(rateFor(limits.interDc()), now, waitMaxNanos);
+        entireOutbound.setRate(rateFor(entire.outbound()), now, waitMaxNanos);
+        entireInterDc.setRate(rateFor(entire.interDc()), now, waitMaxNanos);
+        total.setRate(policyRate, now, waitMaxNanos);
+        waiting.removeIf(reservation -> reservation.allowed.isDone());
+        List.copyOf(waiting).forEach(Reservation::update);
+    }
+
+    /** The policy slows each throttle down, or the throttle would drain in a pause and allow a burst after it. */
+    private long rateFor(long limit) {
+        return Math.min(policyRate, limit == 0 ? INFINITE : limit);
     }
 }

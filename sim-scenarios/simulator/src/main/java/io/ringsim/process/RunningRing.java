@@ -438,7 +438,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      */
     public boolean requestProgressAfter(NodeId node, double missingBytes) {
         if (missingBytes > 0) {
-            pacer.endStepsAfter(node, missingBytes);
+            pacer.awaitBytes(node, missingBytes);
         }
         return missingBytes <= 0;
     }

@@ -48,10 +48,23 @@ final class StreamPacer implements Pacer {
     private static final int CHUNKS_PER_TEST = 256;
 
     /**
-     * The number of ordinary chunks that a stream sends after a fault, which is two default windows. Only ordinary chunks
-     * show how much of the fault the flow-control window absorbs.
+     * The number of windows that a stream sends as ordinary chunks after a fault. Only ordinary chunks show how much of the
+     * fault the flow-control window absorbs.
      */
-    private static final int CHUNKS_AFTER_FAULT = 16;
+    private static final int WINDOWS_AFTER_FAULT = 2;
+
+    /**
+     * A sender that is faster than its link or receiver fills its window, which then bridges a short stall. Large steps lack
+     * that reserve. Such a stream takes them only if it has this many windows, and only this many windows after a stall.
+     * A stream with a policy also begins with them, because the policy may stall it at any time.
+     */
+    private static final int WINDOWS_PER_STALL = 64;
+
+    /** More concurrent streams take large steps even if they are short, because their chunks would cost too many events. */
+    private static final int SHORT_STREAMS_MAX = 8;
+
+    /** A policy can fail a session at any time, which loses a step. A step is thus at most this part of the bytes before it. */
+    private static final int STEPS_WITH_POLICY = 64;
 
     /** The share of a stream's time that retransmissions may take, and that large steps then ignore. */
     private static final double RETRANSMISSION_MAX = 0.01;
@@ -66,6 +79,12 @@ final class StreamPacer implements Pacer {
     private static final long HANDSHAKE_NANOS = 20_000_000;
 
     private static final int MEBIBYTE = 1 << 20;
+
+    /** A condition that has not been checked for this long no longer waits. */
+    private static final long CONDITION_NANOS = 1_000_000_000;
+
+    /** The bytes that a node must still stream for its nearest condition. */
+    private record Awaited(double bytes, long checkedAt) {}
 
     /** The sending end of a flow. */
     private final class Sender implements PacedSteps.Transfer {
@@ -87,12 +106,16 @@ final class StreamPacer implements Pacer {
         private boolean sendsOrdinaryChunks;
 
         /** The number of ordinary chunks that must be sent before the next large step. */
-        private int ordinaryChunksLeft;
+        private long ordinaryChunksLeft;
 
         /** Whether the previous chunk was paced, so that the rate is known and the next step may be large. */
         private boolean wasLastChunkPaced;
 
         private double rate;
+        private long pacedBytes;
+
+        /** Whether the sender is faster than its link or receiver. */
+        private boolean fillsWindow;
 
         /** The bytes of the step that the sender could have sent by {@link #offeredAt}, and its own rate since then. */
         private double offeredBytes;
@@ -105,19 +128,24 @@ final class StreamPacer implements Pacer {
             this.sender = ring.node(flow.from());
             this.receiver = ring.node(flow.to());
             this.rest = rest;
+            this.ordinaryChunksLeft = hasPolicy ? chunksIn(WINDOWS_PER_STALL) : 0;
         }
 
         /** Starts a large step if possible. Returns false if the caller must send an ordinary chunk instead. */
         boolean pace(Rest next, LongConsumer callback) {
             stop();
+            if (next.stalls() != rest.stalls()) {
+                ordinaryChunksLeft = chunksIn(WINDOWS_PER_STALL);
+            }
             rest = next;
-            boolean isEligible = next.streamBytes() >= PacedSteps.TRANSFER_BYTES_MIN
-                    && ring.usesShortcut(Shortcut.LARGE_STEPS)
-                    && isSizeOnly(next.file().table());
+            boolean isEligible = isLarge() && ring.usesShortcut(Shortcut.LARGE_STEPS);
             if (isEligible) {
                 ordinaryChunksLeft--;
             }
-            boolean isPaced = isEligible && ordinaryChunksLeft < 0 && hasClearLinkToReceiver();
+            boolean isPaced = isEligible
+                    && ordinaryChunksLeft < 0
+                    && hasClearLinkToReceiver()
+                    && bytesUntilCondition(flow) > PacedSteps.TRANSFER_BYTES_MIN;
             if (isPaced) {
                 startStep(callback);
             } else {
@@ -125,6 +153,29 @@ final class StreamPacer implements Pacer {
             }
             wasLastChunkPaced = isPaced;
             return isPaced;
+        }
+
+        private boolean involves(NodeId node) {
+            return node.equals(flow.from()) || node.equals(flow.to());
+        }
+
+        private boolean isLarge() {
+            return rest.streamBytes() >= PacedSteps.TRANSFER_BYTES_MIN
+                    && isSizeOnly(rest.file().table());
+        }
+
+        /** Ends the running step, and continues with ordinary chunks. */
+        private void stopPacing(PacedSteps.Step running, long chunks) {
+            ordinaryChunksLeft = chunks;
+            running.endAfter(0);
+        }
+
+        private long chunksAfterChange() {
+            return chunksIn(fillsWindow ? WINDOWS_PER_STALL : WINDOWS_AFTER_FAULT);
+        }
+
+        private long chunksIn(int windows) {
+            return windows * windowBytes / rest.chunkBytes();
         }
 
         private void startStep(LongConsumer callback) {
@@ -156,6 +207,10 @@ final class StreamPacer implements Pacer {
             long freeBytes = receiver.sizedDisk().freeBytes();
             int stepCount = Math.max(1, Math.min(STEPS, STEPS_OF_ALL / senders.size()));
             long plannedBytes = Math.max(STEP_BYTES_MIN, rest.streamBytes() / stepCount);
+            if (hasPolicy) {
+                plannedBytes =
+                        Math.min(plannedBytes, (WINDOWS_PER_STALL * windowBytes + pacedBytes) / STEPS_WITH_POLICY);
+            }
             return Math.max(rest.chunkBytes(), Math.min(plannedBytes, freeBytes / (4L * senders.size())));
         }
 
@@ -185,7 +240,13 @@ final class StreamPacer implements Pacer {
         /** Returns the shared resources that a byte passes before it reaches the receiver. */
         private List<Use> senderUses() {
             var uses = new ArrayList<>(ring.network().transferCosts(flow.from(), flow.to()));
-            uses.addAll(rest.throttles().apply(now()));
+            uses.addAll(ownUses());
+            return uses;
+        }
+
+        /** Returns the resources that a byte passes before it counts against the window. */
+        private List<Use> ownUses() {
+            var uses = new ArrayList<>(rest.throttles().apply(now()));
             uses.add(sender.cpu().queue().preparePacedTransfer(now(), sendingNanosPerByte()));
             uses.add(diskUse(sender, sender.settings().storage().readBytesPerSecond()));
             return uses;
@@ -214,12 +275,17 @@ final class StreamPacer implements Pacer {
         public void onRate(PacedSteps.Step running, double next) {
             boolean waitsForLink =
                     delays().filter(delays -> canSustain(next, delays)).isEmpty();
-            ordinaryChunksLeft = waitsForLink ? CHUNKS_PER_TEST : Math.min(ordinaryChunksLeft, CHUNKS_AFTER_FAULT);
-            boolean hasRateJumped = next > rate * RATE_CHANGE_FACTOR || next < rate / RATE_CHANGE_FACTOR;
-            if (waitsForLink || hasRateJumped) {
+            boolean nowFillsWindow = next + steps.spareRate(ownUses()) > RATE_TOLERANCE_FACTOR * next;
+            boolean hasStalled = fillsWindow && !nowFillsWindow && next * RATE_TOLERANCE_FACTOR < rate;
+            boolean isTooShort = nowFillsWindow && hasShortStream(flow.to());
+            fillsWindow = nowFillsWindow || hasStalled;
+            if (waitsForLink) {
+                stopPacing(running, CHUNKS_PER_TEST);
+            } else if (hasStalled || isTooShort) {
+                stopPacing(running, chunksAfterChange());
+            } else if (next > rate * RATE_CHANGE_FACTOR || next < rate / RATE_CHANGE_FACTOR) {
                 running.endAfter(0);
             }
-
             if (Math.max(next, rate) > RATE_TOLERANCE_FACTOR * Math.min(next, rate)) {
                 ring.beforeWork(sender);
                 ring.beforeWork(receiver);
@@ -262,6 +328,7 @@ final class StreamPacer implements Pacer {
         @Override
         public void onEnd(long length) {
             step = null;
+            pacedBytes += length;
             becomeReady(length);
             receivers.getOrDefault(flow, stopped -> {}).accept(length);
         }
@@ -277,6 +344,7 @@ final class StreamPacer implements Pacer {
 
     private final RunningRing ring;
     private final long windowBytes;
+    private final boolean hasPolicy;
 
     /** The longest time of a step. A session checks at each keep-alive that it has made progress. */
     private long stepNanosMax;
@@ -286,6 +354,7 @@ final class StreamPacer implements Pacer {
     private final Map<Flow, LongConsumer> receivers = new HashMap<>();
 
     private final Map<NodeId, FilePermits> permits = new HashMap<>();
+    private final Map<NodeId, Awaited> awaited = new HashMap<>();
 
     void limitSteps(Duration length) {
         stepNanosMax = Math.min(stepNanosMax, length.toNanos());
@@ -296,6 +365,7 @@ final class StreamPacer implements Pacer {
         var streaming = ring.settings().streaming();
         var timeouts = streaming.timeouts();
         this.windowBytes = streaming.chunks().windowBytes();
+        this.hasPolicy = streaming.policy().isPresent();
         this.stepNanosMax = Math.min(
                 timeouts.effectivePeriod().toNanos(),
                 timeouts.streamTransferTaskTimeout().toNanos() / 2);
@@ -315,6 +385,36 @@ final class StreamPacer implements Pacer {
     @Override
     public boolean pace(Rest rest, LongConsumer onReady) {
         return senders.computeIfAbsent(rest.flow(), any -> new Sender(rest)).pace(rest, onReady);
+    }
+
+    @Override
+    public boolean watchesProgress(Flow flow) {
+        return isWatched(flow.from()) || isWatched(flow.to());
+    }
+
+    /** Returns whether a condition waits for the bytes of a node whose streams could take large steps. */
+    private boolean isWatched(NodeId node) {
+        return bytesUntilCondition(node) < Double.POSITIVE_INFINITY
+                && senders.values().stream().anyMatch(sender -> sender.involves(node) && sender.isLarge());
+    }
+
+    /** Returns whether a node receives a stream in which one window counts. Its other streams compete with that one. */
+    private boolean hasShortStream(NodeId receiver) {
+        return senders.size() <= SHORT_STREAMS_MAX
+                && senders.values().stream()
+                        .filter(sender -> sender.flow.to().equals(receiver))
+                        .anyMatch(sender -> sender.rest.streamBytes() < WINDOWS_PER_STALL * windowBytes);
+    }
+
+    private double bytesUntilCondition(Flow flow) {
+        return Math.min(bytesUntilCondition(flow.from()), bytesUntilCondition(flow.to()));
+    }
+
+    private double bytesUntilCondition(NodeId node) {
+        var nearest = awaited.get(node);
+        return nearest == null || now() - nearest.checkedAt() > CONDITION_NANOS
+                ? Double.POSITIVE_INFINITY
+                : nearest.bytes();
     }
 
     @Override
@@ -422,23 +522,34 @@ final class StreamPacer implements Pacer {
                 senders.values().stream().filter(sender -> sender.step != null).toList();
         if (!running.isEmpty()) {
             for (var sender : running) {
-                sender.ordinaryChunksLeft = CHUNKS_AFTER_FAULT;
-                requireNonNull(sender.step).endAfter(0);
+                sender.stopPacing(requireNonNull(sender.step), sender.chunksAfterChange());
             }
             steps.update();
             ring.simulation().runFor(Duration.ZERO);
         }
     }
 
+    /**
+     * Registers a condition that waits for a node to stream some more bytes. The last of them pass as ordinary chunks, so
+     * that the condition's step finds the same bytes in flight as without large steps.
+     */
+    void awaitBytes(NodeId node, double bytes) {
+        awaited.merge(
+                node,
+                new Awaited(bytes, now()),
+                (known, next) -> known.checkedAt() == now() && known.bytes() < bytes ? known : next);
+        endStepsAfter(node, Math.max(0, bytes - PacedSteps.TRANSFER_BYTES_MIN));
+    }
+
     /** Ends the running steps from and to a node at the latest when they have the given length in total. */
-    void endStepsAfter(NodeId node, double bytes) {
+    private void endStepsAfter(NodeId node, double bytes) {
         var flowSteps = new ArrayList<PacedSteps.Step>();
         long shortenableBytes = 0;
         double missingBytes = bytes;
         double rate = 0;
         for (var sender : senders.values()) {
             var step = sender.step;
-            if (step != null && (node.equals(sender.flow.from()) || node.equals(sender.flow.to()))) {
+            if (step != null && sender.involves(node)) {
                 flowSteps.add(step);
                 shortenableBytes += step.length() - sender.rest.chunkBytes();
                 missingBytes -= step.passedBytes();

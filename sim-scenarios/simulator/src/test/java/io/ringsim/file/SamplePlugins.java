@@ -52,7 +52,7 @@ public final class SamplePlugins {
     private SamplePlugins() {}
 
     /** Writes a jar that lists classes of the test class path as plug-ins. */
-    static Path jar(Path folder, Stream<String> classes) throws IOException {
+    public static Path jar(Path folder, Stream<String> classes) throws IOException {
         var jar = Files.createTempFile(folder, "plugins", ".jar");
         try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new JarEntry(InstalledPlugin.SERVICE_FILE));

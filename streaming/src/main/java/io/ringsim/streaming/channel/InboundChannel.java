@@ -6,6 +6,9 @@ import java.nio.ByteBuffer;
 
 /** The receiving end of a data channel. Only one thread may read, but any thread may abort the channel. */
 public interface InboundChannel extends Closeable {
+    /** The time after which a read returns the bytes that it has, so that a slow sender still makes progress. */
+    long FILL_NANOS = 1_000_000_000;
+
     /**
      * Reads the next bytes, blocking until at least one is available, and possibly until all requested bytes are.
      * Returns an empty buffer at the end of the stream.

@@ -59,8 +59,11 @@ final class TcpChannels {
             var readBuffer = buffer == null ? buffers.take() : buffer;
             buffer = readBuffer;
             readBuffer.clear().limit(Math.min(readBuffer.capacity(), atMost));
-            while (!hasEnded && readBuffer.hasRemaining()) {
+            long deadline = System.nanoTime() + FILL_NANOS;
+            boolean isLate = false;
+            while (!hasEnded && !isLate && readBuffer.hasRemaining()) {
                 hasEnded = socket.read(readBuffer) < 0;
+                isLate = System.nanoTime() - deadline > 0;
             }
             return readBuffer.flip();
         }

@@ -67,7 +67,15 @@ final class TlsChannels {
 
         @Override
         public ByteBuffer read(int atMost) throws IOException {
-            return ByteBuffer.wrap(buffer, 0, decrypted.readNBytes(buffer, 0, Math.min(BUFFER_BYTES, atMost)));
+            long deadline = System.nanoTime() + FILL_NANOS;
+            int wanted = Math.min(BUFFER_BYTES, atMost);
+            int length = 0;
+            int partLength;
+            do {
+                partLength = decrypted.read(buffer, length, wanted - length);
+                length += Math.max(0, partLength);
+            } while (partLength >= 0 && length < wanted && System.nanoTime() - deadline < 0);
+            return ByteBuffer.wrap(buffer, 0, length);
         }
 
         @Override
