@@ -88,7 +88,8 @@ public record StreamChecks(
             if (exemption.isPresent()) {
                 tally.tolerate(ViolationKind.STREAM_FAILED, description + ": " + session.failure(), exemption.get());
             } else if (!openEnds.contains(peerEnd)) {
-                var message = description + ", but no fault affected it: " + session.failure();
+                var message = description + ", but no fault explains it: "
+                        + rules.describeExcessRejections(failure).orElse(session.failure());
                 tally.addViolation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
                         .withCause(failure.causes().toString()));
             }
@@ -99,6 +100,11 @@ public record StreamChecks(
     /** Returns whether one of the {@link StreamRules} explains a failed session, as far as the run has got. */
     public boolean explains(StreamHistory.Failure session) {
         return rules(log.endedSessions()).excuseFailure(session).isPresent();
+    }
+
+    /** Returns by how much the rejected files of a session exceed the damaged ones, if they do. */
+    public Optional<String> describeExcessRejections(StreamHistory.Failure session) {
+        return rules(log.endedSessions()).describeExcessRejections(session);
     }
 
     private StreamRules rules(List<RunResult.SessionRun> sessions) {

@@ -42,6 +42,7 @@ public final class FaultHistory {
         /** The first message that the fault has met in each direction and stream session. */
         private final Map<Route, Hit> hits = new LinkedHashMap<>();
 
+        private final Map<Route, Long> hitCounts = new HashMap<>();
         private final Set<String> loggedHits = new HashSet<>();
 
         private String step;
@@ -116,6 +117,14 @@ public final class FaultHistory {
             return matchCount;
         }
 
+        /** Returns the number of messages or files that the fault has met between two nodes in one stream plan. */
+        public long matchCountIn(String plan, NodeId node, NodeId peer) {
+            return hitCounts.entrySet().stream()
+                    .filter(count -> count.getKey().isIn(plan, List.of(node, peer)))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+        }
+
         /** Returns the first message that the fault has met in each direction and stream session, oldest first. */
         public Stream<Hit> hits() {
             return hits.values().stream();
@@ -185,7 +194,11 @@ public final class FaultHistory {
      */
     public record Hit(Duration at, NodeId from, NodeId to, Optional<SessionId> session, String text) {}
 
-    private record Route(NodeId from, NodeId to, Optional<SessionId> session) {}
+    private record Route(NodeId from, NodeId to, Optional<SessionId> session) {
+        boolean isIn(String plan, List<NodeId> ends) {
+            return session.filter(id -> id.plan().equals(plan)).isPresent() && ends.containsAll(List.of(from, to));
+        }
+    }
 
     private record Direction(NodeId from, NodeId to) {}
 
@@ -270,9 +283,11 @@ public final class FaultHistory {
         var session = message.wire() instanceof StreamMessage ofSession
                 ? Optional.of(ofSession.session())
                 : Optional.<SessionId>empty();
+        var route = new Route(message.sender(), message.receiver(), session);
+        period.hitCounts.merge(route, 1L, Long::sum);
         period.hits.computeIfAbsent(
-                new Route(message.sender(), message.receiver(), session),
-                route -> new Hit(clock.get(), route.from(), route.to(), session, effect.pastTense() + " " + message));
+                route,
+                any -> new Hit(clock.get(), route.from(), route.to(), session, effect.pastTense() + " " + message));
         session.ifPresent(id -> logHit(period, id, message, effect));
     }
 

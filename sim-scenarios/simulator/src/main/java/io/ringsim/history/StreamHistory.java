@@ -52,8 +52,10 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
      * @param lostConnection present if the connection was lost or stalled
      * @param changedTable a table of the session that an end had dropped or truncated, or had not yet created
      * @param hadDifferentRings whether the ends had different views of the ring when the session opened
+     * @param rejectedFiles how often an end has found a received file corrupt
      */
     public record Failure(
+            String plan,
             NodeId node,
             NodeId peer,
             Duration openedAt,
@@ -62,7 +64,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             Optional<NodeId> stoppedEnd,
             Optional<LostConnection> lostConnection,
             Optional<TableId> changedTable,
-            boolean hadDifferentRings) {}
+            boolean hadDifferentRings,
+            int rejectedFiles) {}
 
     /**
      * A connection that the network reported as lost, or on which nothing that one end sent in the session arrived.
@@ -87,6 +90,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
 
         private final Map<Direction, Duration> firstSendTimes = new LinkedHashMap<>();
         private int openEndCount;
+        private int rejectedFiles;
         private @Nullable Duration failedAt;
         /** An end that could not take part when the session opened, if there was one. */
         private @Nullable NodeId absentEnd;
@@ -143,6 +147,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
                     openSessions.remove(key);
                 }
             }
+            case FILE_CORRUPT -> session.rejectedFiles++;
             case FAILED -> {
                 session.failedAt = ring.now();
                 if (isStalled(session)) {
@@ -308,6 +313,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         var session = sessions.getOrDefault(key, new Session(key, started));
         var failedAt = session.failedAt == null ? ended : session.failedAt;
         return new Failure(
+                key.plan(),
                 key.node(),
                 key.peer(),
                 session.openedAt,
@@ -316,6 +322,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
                 Optional.ofNullable(session.absentEnd).or(() -> stoppedEnd(session, session.openedAt, failedAt)),
                 Optional.ofNullable(session.lostConnection),
                 Optional.ofNullable(session.changedTable),
-                areDifferent(session.views));
+                areDifferent(session.views),
+                session.rejectedFiles);
     }
 }

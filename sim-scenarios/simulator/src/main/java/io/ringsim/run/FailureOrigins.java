@@ -110,7 +110,8 @@ record FailureOrigins(RunParts parts) {
         var observation =
                 byPolicy.or(() -> observationOf(end.record())).orElseGet(() -> FailedOperation.describe(failure));
         if (!parts.streamChecks().explains(facts)) {
-            return Optional.of(new Origin(NO_FAULT + ": " + observation, Optional.empty()));
+            var evidence = parts.streamChecks().describeExcessRejections(facts).orElse(observation);
+            return Optional.of(new Origin(NO_FAULT + ": " + evidence, Optional.empty()));
         }
         var from = facts.lostConnection()
                 .map(StreamHistory.LostConnection::lastWorkedAt)

@@ -1,5 +1,6 @@
 package io.ringsim.check.exemption;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.history.FaultHistory;
 import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.history.RunResult.SessionRun;
@@ -139,7 +140,25 @@ public record StreamRules(
         if (!session.causes().contains(FailureCause.CORRUPT_TRANSFER) && !hasBrokenChannel) {
             return Optional.empty();
         }
-        return excuseByFault(Rule.CORRUPT_TRANSFER, fault -> corruptedContent(fault, session));
+        return excuseByFault(Rule.CORRUPT_TRANSFER, fault -> corruptedContent(fault, session))
+                .filter(any -> describeExcessRejections(session).isEmpty());
+    }
+
+    /** Returns both counts if a session has rejected more files than faults have damaged, and otherwise empty. */
+    public Optional<String> describeExcessRejections(Failure session) {
+        var corrupting = faults.all().stream()
+                .filter(fault -> corruptedContent(fault, session))
+                .toList();
+        // A fault on packets does not count its matches.
+        boolean isCounted = corrupting.stream().allMatch(Period::hasMatched);
+        long damaged = corrupting.stream()
+                .mapToLong(fault -> fault.matchCountIn(session.plan(), session.node(), session.peer()))
+                .sum();
+        return Optional.of("the receiver rejected " + Amounts.count(session.rejectedFiles(), "transfer")
+                        + " as corrupt, but faults damaged " + (damaged == 0 ? "none" : "only " + damaged))
+                .filter(any -> isCounted
+                        && session.causes().contains(FailureCause.CORRUPT_TRANSFER)
+                        && session.rejectedFiles() > damaged);
     }
 
     private static boolean corruptedContent(Period fault, Failure session) {
@@ -276,8 +295,14 @@ public record StreamRules(
         if (fault.impact() == Impact.DISK) {
             return containsEndOf(fault.target().nodes(), session);
         }
+        // A delay can cause a timeout only while its message is under way. No lost or repeated message fails a
+        // checksum.
+        boolean hasMatched = fault.delay().isZero()
+                ? fault.hasMatched()
+                : fault.hasMatchedSince(session.failedAt().minus(fault.delay()));
         return fault.impact() == Impact.STREAM_MESSAGES
-                && fault.hasMatched()
+                && hasMatched
+                && !session.causes().contains(FailureCause.CORRUPT_TRANSFER)
                 && fault.isOnLink(session.node(), session.peer());
     }
 

@@ -9,12 +9,16 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.history.StreamHistory.Failure;
 import io.ringsim.history.StreamHistory.LostConnection;
+import io.ringsim.intercept.ArrivingMessage;
+import io.ringsim.network.MessageFilter.Effect;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.streaming.SessionId;
+import io.ringsim.streaming.StreamMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +42,16 @@ class StreamRulesTest {
     private Optional<LostConnection> lostConnection = Optional.empty();
     private Optional<TableId> changedTable = Optional.empty();
     private boolean hadDifferentRings;
+    private int rejectedFiles;
     private boolean usesDataChannels;
     private boolean isCassandra = true;
+
+    private Duration delay = Duration.ZERO;
 
     private FaultHistory.Period unmatchedFault(Impact impact, String text, int from, int until) {
         var target = FaultTarget.parse(text);
         var start = new RunEvent.FaultStarted(ofSeconds(from), "any", text, target, impact, Fault.Injection.LASTING);
-        var period = faults.recordStart(start, target.links(), Duration.ZERO);
+        var period = faults.recordStart(start, target.links(), delay);
         now = ofSeconds(until);
         faults.recordCleared(period);
         return period;
@@ -58,6 +65,7 @@ class StreamRulesTest {
         var operations = new ArrayList<>(otherOperations);
         operations.add(new StreamRules.Operation(ofSeconds(70), ofSeconds(160), restarted, List.of()));
         var failure = new Failure(
+                "plan",
                 N1,
                 N2,
                 ofSeconds(100),
@@ -66,7 +74,8 @@ class StreamRulesTest {
                 stoppedEnd,
                 lostConnection,
                 changedTable,
-                hadDifferentRings);
+                hadDifferentRings,
+                rejectedFiles);
         var protocol = isCassandra ? new GossipRules() : new LogRules(RingSettings.defaults());
         return new StreamRules(
                         faults,
@@ -99,6 +108,7 @@ class StreamRulesTest {
         "LOSS, *, OTHER, FAULT_DURING_STREAM",
         "STREAM_MESSAGES, n2, OTHER, FAULT_DURING_STREAM",
         "STREAM_MESSAGES, n9, OTHER,",
+        "STREAM_MESSAGES, n2, CORRUPT_TRANSFER,",
         "MEMBERSHIP_MESSAGES, *, OTHER,",
         "MEMBERSHIP_MESSAGES, *, NOT_A_REPLICA, OUTDATED_RING",
         "CORRUPTION, *, CORRUPT_TRANSFER, CORRUPT_TRANSFER",
@@ -125,6 +135,44 @@ class StreamRulesTest {
         fault(impact, "*", from, until);
 
         assertThat(ruleFor(FailureCause.OTHER).isPresent()).isEqualTo(explains);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"29, false", "30, true"})
+    void aDelayedMessageExplainsAFailureOnlyUntilItArrives(int seconds, boolean explains) {
+        delay = ofSeconds(seconds);
+        fault(Impact.STREAM_MESSAGES, "*", 90, 130);
+
+        assertThat(ruleFor(FailureCause.STALLED).isPresent()).isEqualTo(explains);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SENT_FILES, plan, n2, 2, true",
+        "SENT_FILES, plan, n2, 3, false",
+        "SENT_FILES, plan, n3, 1, false",
+        "SENT_FILES, earlier, n2, 1, false",
+        "CORRUPTION, plan, n2, 2, true",
+        "CORRUPTION, plan, n2, 3, false"
+    })
+    void twoDamagedTransfersExplainTwoRejectionsInTheirOwnSession(
+            Impact impact, String plan, String receiver, int rejections, boolean explains) {
+        var fault = unmatchedFault(impact, "n1", 90, 130);
+        var message =
+                new ArrivingMessage(N1, new NodeId(receiver), new StreamMessage.Credit(new SessionId(plan, N1, 0), 1));
+        faults.recordMatch(fault, message, Effect.CORRUPT);
+        faults.recordMatch(fault, message, Effect.CORRUPT);
+        rejectedFiles = rejections;
+
+        assertThat(ruleFor(FailureCause.CORRUPT_TRANSFER).isPresent()).isEqualTo(explains);
+    }
+
+    @Test
+    void corruptPacketsExplainAnyNumberOfRejections() {
+        unmatchedFault(Impact.CORRUPTION, "*", 90, 130);
+        rejectedFiles = 4;
+
+        assertThat(ruleFor(FailureCause.CORRUPT_TRANSFER)).contains(Rule.CORRUPT_TRANSFER);
     }
 
     @Test
