@@ -1,5 +1,7 @@
 package io.ringsim.experiment;
 
+import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.check.expectation.RequestSelector;
 import io.ringsim.file.Experiment;
 import io.ringsim.file.MessageTrial;
 import io.ringsim.file.StepText;
@@ -8,6 +10,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.input.BadInputException;
 import io.ringsim.intercept.ArrivingMessage;
 import io.ringsim.intercept.Verb;
+import io.ringsim.metric.MetricTable;
 import io.ringsim.network.MessageFilter;
 import io.ringsim.network.WireMessage;
 import io.ringsim.process.RingInspector;
@@ -17,6 +20,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.MessageArrives;
+import io.ringsim.scenario.fault.CorruptFile;
 import io.ringsim.scenario.fault.FilePart;
 import io.ringsim.scenario.fault.MessageSelector;
 import io.ringsim.streaming.StreamMessage;
@@ -26,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Expands the key {@code every_message}: runs a scenario to list its stream messages, and adds a variant for each trial. */
 public final class EveryMessage implements RunListener, MessageFilter {
@@ -57,7 +62,7 @@ public final class EveryMessage implements RunListener, MessageFilter {
         for (var written : experiment.variants()) {
             var scenario = written.scenario();
             var base = new Variant(scenario, written.values(), append(written.settings(), MessageTrial.KEY + "=[]"));
-            variants.add(base);
+            variants.add(expectingRecovery(base));
             for (var message :
                     listMessages(file, scenario, experiment.seedRange().first(), runner)) {
                 experiment
@@ -66,6 +71,40 @@ public final class EveryMessage implements RunListener, MessageFilter {
             }
         }
         return new Experiment(variants, experiment.seeds(), List.of());
+    }
+
+    /**
+     * Returns the run as written. If its only faults are damaged files, its sessions must recover by retrying them,
+     * because the {@code retry} that the trials need would hide a session that does not. The scenario's own bound on
+     * failed sessions replaces these expectations.
+     */
+    private static Variant expectingRecovery(Variant base) {
+        var scenario = base.scenario();
+        var faults = scenario.timeline().stream()
+                .map(Step::action)
+                .filter(Fault.class::isInstance)
+                .toList();
+        boolean onlyDamagesFiles = !faults.isEmpty() && faults.stream().allMatch(CorruptFile.class::isInstance);
+        boolean hasRetry =
+                scenario.timeline().stream().anyMatch(step -> step.retry().isPresent());
+        boolean hasOwnBound = scenario.expect().stream()
+                .anyMatch(expectation -> expectation instanceof MetricThreshold threshold
+                        && threshold.metric().equals(MetricTable.FAILED_SESSIONS));
+        if (!onlyDamagesFiles || !hasRetry || hasOwnBound) {
+            return base;
+        }
+        var withoutFailure = withBound(base, MetricTable.FAILED_SESSIONS, Optional.empty(), Optional.of("0"));
+        return withBound(withoutFailure, MetricTable.FILE_RETRIES, Optional.of("1"), Optional.empty());
+    }
+
+    private static Variant withBound(Variant base, String metric, Optional<String> min, Optional<String> max) {
+        var wholeRun = new RequestSelector(new TreeMap<>());
+        var bound = new MetricThreshold(metric, min, max, wholeRun, Optional.empty(), Optional.empty());
+        var limit = min.map(value -> "min: " + value).orElseGet(() -> "max: " + max.orElseThrow());
+        return new Variant(
+                base.scenario().withExpect(append(base.scenario().expect(), bound)),
+                base.values(),
+                append(base.settings(), "expect.+={ metric: " + metric + ", " + limit + " }"));
     }
 
     private static List<MessageArrives> listMessages(String file, Scenario scenario, long seed, ScenarioRunner runner) {

@@ -98,7 +98,10 @@ final class MetricDefinitions {
         addPerSubject(
                 lowerIsBetter("sessions", COUNT, "Stream sessions"), Source.SESSIONS, TOTAL, Scope::sessions, DETAIL);
         addSessionCount(
-                "failed_sessions", "Stream sessions that failed", session -> session.hasFailed() ? 1 : 0, DETAIL);
+                MetricTable.FAILED_SESSIONS,
+                "Stream sessions that failed",
+                session -> session.hasFailed() ? 1 : 0,
+                DETAIL);
         addSessionCount(
                 "files",
                 "Streamed files that reached their receiver's disk; an entire SSTable counts once for each component",
@@ -106,7 +109,7 @@ final class MetricDefinitions {
                 DETAIL);
         addSessionCount(
                 "entire_files", "Those files that are components of entire SSTables", Session::entireFiles, DETAIL);
-        addSessionCount("file_retries", "Streamed files that were sent again", Session::retries, FIGURE);
+        addSessionCount(MetricTable.FILE_RETRIES, "Streamed files that were sent again", Session::retries, FIGURE);
         var wait = lowerIsBetter("credit_wait", SECONDS, "Time that senders waited for credit, over all sessions");
         addPerSubject(wait, Source.SESSIONS, TOTAL, Scope::creditWait);
     }

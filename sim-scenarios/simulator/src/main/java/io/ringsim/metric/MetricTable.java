@@ -40,6 +40,9 @@ public final class MetricTable {
     /** The name of the metric for the peak disk use with the worst SSTable sizes. */
     public static final String WORST_DISK = "disk_used.worst";
 
+    public static final String FAILED_SESSIONS = "failed_sessions";
+    public static final String FILE_RETRIES = "file_retries";
+
     /** What a metric is computed from. That decides which selectors apply to it. */
     public enum Source {
         /** The durations of the whole run. */

@@ -6,12 +6,14 @@ import io.ringsim.history.Overload;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunText;
 import io.ringsim.metric.Bound;
+import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.scenario.Impact;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Explains a failed expectation by the overloads, faults or full disks that have probably caused it. */
 final class FailureCauses {
@@ -27,8 +29,11 @@ final class FailureCauses {
         boolean addsNodes =
                 parts.ring.operations().stream().anyMatch(started -> started.hasRequestType(Bootstrap.class));
         String orMoreNodes = addsNodes ? "" : ", or more nodes";
+        if (isUpperBound(expectation, bound -> bound.column().equals(MetricTable.FAILED_SESSIONS))) {
+            return describeFirstFailedSession();
+        }
         if (expectation.missed().isEmpty()) {
-            return isUpperBoundOnDiskSpace(expectation) ? "; use larger disks" + orMoreNodes : "";
+            return isUpperBound(expectation, Bound::ofDiskSpace) ? "; use larger disks" + orMoreNodes : "";
         }
 
         String faults = describeFaults(period);
@@ -48,13 +53,22 @@ final class FailureCauses {
         return new Period(from, until);
     }
 
-    private boolean isUpperBoundOnDiskSpace(RunResult.ExpectationRun failedExpectation) {
+    private String describeFirstFailedSession() {
+        return parts.log.endedSessions().stream()
+                .filter(session -> !session.failure().isEmpty())
+                .findFirst()
+                .map(session -> "; the session of " + session.node() + " with " + session.peer() + " failed: "
+                        + session.failure())
+                .orElse("");
+    }
+
+    private boolean isUpperBound(RunResult.ExpectationRun failedExpectation, Predicate<Bound> filter) {
         var table = parts.takeMeasurements().table();
         for (var expectation : parts.scenario().expect()) {
             if (expectation instanceof MetricThreshold threshold
                     && threshold.min().isEmpty()) {
                 Bound bound = threshold.bound(table);
-                if (bound.ofDiskSpace() && bound.expectation().equals(failedExpectation.name())) {
+                if (filter.test(bound) && bound.expectation().equals(failedExpectation.name())) {
                     return true;
                 }
             }

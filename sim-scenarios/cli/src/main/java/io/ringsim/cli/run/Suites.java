@@ -47,6 +47,8 @@ final class Suites {
     private static final List<String> SUITE_MEMBERS = List.of(
             "every-message/bootstrap",
             "every-message/decommission",
+            "every-message/peers",
+            "every-message/rate-dip",
             "stress/batches",
             "stress/disks",
             "stress/gossip",
