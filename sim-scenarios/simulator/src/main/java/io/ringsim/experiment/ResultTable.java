@@ -81,7 +81,7 @@ public final class ResultTable {
 
     /** Returns the tables of {@code every_message}, whose trials are not among the rows of this table. */
     public List<MessageTable> messageTables() {
-        return MessageTable.of(suite);
+        return MessageTable.of(suite.scenarios());
     }
 
     /** Returns the {@link Boundary} of each search. */

@@ -82,21 +82,15 @@ public final class ResultsPage {
         var body = new ArrayList<Element>();
         body.add(header(title));
         suite.findings().forEach(finding -> body.add(article(finding)));
-        for (var messages : table.messageTables()) {
-            var cells = messages.toTable(
-                    (trial, word) -> word,
-                    trial -> trial.reports().keySet().stream().findFirst().flatMap(seed -> reportUri(trial, seed)));
-            body.add(element("h2").text("Messages of " + messages.title()));
-            body.add(element("p", "note").text(MessageTable.LEGEND + " Open a cell for its reason and its command."));
-            body.add(HtmlTable.of(Amounts.count(messages.trials().size(), "run"), cells));
-        }
+        var messageTables = table.messageTables();
+        messageTables.forEach(messages -> body.addAll(section(messages)));
         body.add(element("h2").text("Results"));
         body.add(resultsTable());
         body.add(element("p", "note").text(String.join(" ", table.legend())));
         String css = StyleSheet.read("ring.css") + StyleSheet.read("report.css") + StyleSheet.read(RESOURCE + ".css");
         if (table.isPlain() && table.rows.get(0).runs() == 1) {
             body.add(runDetails(table.rows.get(0)));
-            return HtmlPage.of(title, css, body);
+            return messageTables.isEmpty() ? HtmlPage.of(title, css, body) : HtmlPage.withCharts(title, css, body, "");
         }
         body.add(element("h2").text("Plots"));
         body.add(element("section", suite.isSuite() ? "suite" : "experiment").with("id", "plots"));
@@ -107,6 +101,18 @@ public final class ResultsPage {
                 .with("type", "application/json")
                 .add(new Markup.Verbatim(Json.compact(plots()).replace("<", "\\u003c"))));
         return HtmlPage.withCharts(title, css, body, StyleSheet.read(RESOURCE + ".js"));
+    }
+
+    private List<Element> section(MessageTable messages) {
+        var cells = messages.toTable(
+                messages.faults(),
+                (trial, text) -> text,
+                trial -> trial.reports().keySet().stream().findFirst().flatMap(seed -> reportUri(trial, seed)));
+        return List.of(
+                element("h2").text("Messages of " + messages.title()),
+                element("p").text(String.join(" ", messages.describeMaxima())),
+                element("p", "note").text(MessageTable.LEGEND + " Click a cell for its reason and its command."),
+                HtmlTable.of(Amounts.count(messages.trials().size(), "trial"), cells));
     }
 
     private Element header(String title) {

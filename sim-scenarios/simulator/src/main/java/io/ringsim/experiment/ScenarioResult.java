@@ -53,6 +53,7 @@ import org.immutables.value.Value;
  * @param limitedBy the bottleneck of the slowest operation in the first run
  * @param bounds the limits that the scenario's expectations set on metrics
  * @param failedAttempts why each attempt of an operation has failed in the first run
+ * @param cost present for a passed trial of {@code every_message} in a {@link SuiteResult}
  */
 @Value.Builder
 @CopyStyle
@@ -80,7 +81,9 @@ public record ScenarioResult(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Bound> bounds,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> failedAttempts)
+        List<String> failedAttempts,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<TrialCost> cost)
         implements WithScenarioResult {
     /** The number of runs of one command whose values are stored. It bounds the heap and the size of the files. */
     private static final int STORED_RUNS = 2_000;
@@ -167,7 +170,8 @@ public record ScenarioResult(
                 MetricSample.ofCommon(operations),
                 firstRun.flatMap(ScenarioResult::limitOf),
                 firstRun.map(RunResult::bounds).orElse(List.of()),
-                firstRun.map(ScenarioResult::failedAttemptsOf).orElse(List.of()));
+                firstRun.map(ScenarioResult::failedAttemptsOf).orElse(List.of()),
+                /* cost= */ Optional.empty());
     }
 
     /**
@@ -207,7 +211,8 @@ public record ScenarioResult(
                 MetricSample.ofCommon(Collections.singletonMap(run.seed(), durationsByOperation(run))),
                 limitOf(run),
                 run.bounds(),
-                failedAttemptsOf(run));
+                failedAttemptsOf(run),
+                /* cost= */ Optional.empty());
     }
 
     private static List<String> failedAttemptsOf(RunResult run) {

@@ -2,6 +2,7 @@ package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
+import io.ringsim.file.Variant;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Metric;
@@ -40,8 +41,10 @@ public record SuiteResult(
             List<ScenarioResult> scenarios, List<Warning> warnings, boolean interrupted, Optional<Baseline> baseline) {
         var comparison = baseline.map(earlier -> earlier.compare(scenarios));
         var regressions = comparison.map(Baseline.Comparison::regressions).orElse(Collections.emptyMap());
+        var costs = MessageTable.costsOf(scenarios);
         var compared = scenarios.stream()
                 .map(scenario -> scenario.withRegression(regressions.containsKey(scenario.name())))
+                .map(scenario -> scenario.withCost(Optional.ofNullable(costs.get(scenario.name()))))
                 .toList();
         return new SuiteResult(SCHEMA, interrupted, compared, warnings, comparison);
     }
@@ -178,16 +181,33 @@ public record SuiteResult(
     /** Returns the number of scenarios with each outcome: {@code 5 scenarios: 1 failed, 4 passed (50 runs)}. */
     public String totals() {
         long runs = scenarios.stream().mapToLong(ScenarioResult::finishedRuns).sum();
+        var totals = countOutcomes(rows(/* areTrials= */ false), "scenario");
+        return (interrupted ? "Interrupted. " : "") + totals + trialTotals() + " (" + Amounts.count(runs, "run") + ")";
+    }
+
+    private List<ScenarioResult> rows(boolean areTrials) {
+        return scenariosWorstFirst().stream()
+                .filter(row -> Variant.isMessageTrial(row.variant()) == areTrials)
+                .toList();
+    }
+
+    private String trialTotals() {
+        var trials = rows(/* areTrials= */ true);
+        return trials.isEmpty() ? "" : "; " + countOutcomes(trials, "trial");
+    }
+
+    private static String countOutcomes(List<ScenarioResult> rows, String noun) {
         var counts = new LinkedHashMap<String, Long>();
-        scenariosWorstFirst()
-                .forEach(scenario -> counts.merge(RunJson.lowerCaseName(scenario.outcome()), 1L, Long::sum));
-        return (interrupted ? "Interrupted. " : "") + Amounts.count(scenarios.size(), "scenario") + ": "
-                + ScenarioResult.formatCounts(counts) + " (" + Amounts.count(runs, "run") + ")";
+        rows.forEach(row -> counts.merge(RunJson.lowerCaseName(row.outcome()), 1L, Long::sum));
+        return Amounts.count(rows.size(), noun) + ": " + ScenarioResult.formatCounts(counts);
     }
 
     /** Returns the size and the outcomes of one file's sweep: {@code 2 variants, 6 runs, 5 passed, 1 failed}. */
     public String sweepTotals() {
         long runs = scenarios.stream().mapToLong(ScenarioResult::runs).sum();
+        if (!trialTotals().isEmpty()) {
+            return countOutcomes(rows(/* areTrials= */ false), "run") + trialTotals();
+        }
         String size = keys().isEmpty()
                 ? Amounts.count(runs, "seed")
                 : Amounts.count(scenarios.size(), "variant") + ", " + Amounts.count(runs, "run");

@@ -8,11 +8,14 @@ import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Links;
 import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,6 +30,9 @@ public enum MessageTrial {
     CRASH_RECEIVER;
 
     public static final String KEY = "every_message";
+
+    /** The name of the step that a trial adds. */
+    public static final String STEP = "trial";
 
     /** The delay of a message, and the time for which a node stays down. */
     private static final Duration DURATION = Duration.ofSeconds(5);
@@ -62,13 +68,41 @@ public enum MessageTrial {
         var link = Links.fromTo(message.from(), message.to());
         var fault =
                 new MessageFault(kind, link, Optional.of(message.selector()), /* rate= */ 1, delay, Optional.empty());
-        return new Step(new Step.At(Duration.ZERO), fault);
+        return named(new Step.At(Duration.ZERO), fault);
     }
 
     private Step onNode(Crash.Kind kind, MessageArrives message, Scenario scenario) {
         var node = this == KILL_SENDER || this == CRASH_SENDER ? message.from() : message.to();
         var crash = new Crash(kind, scenario.processes().nodesSharingProcess(node), Optional.of(DURATION));
-        return new Step(new Step.When(message), crash);
+        return named(new Step.When(message), crash);
+    }
+
+    private static Step named(Step.Start start, Step.Action fault) {
+        return new Step(start, fault, Optional.empty(), Optional.of(STEP), /* ifPresent= */ false);
+    }
+
+    /** Returns when the step of this trial has met its message, given the times at which the step started and ended. */
+    public Duration timeOfMessage(Duration started, Duration ended) {
+        return switch (this) {
+            case LOSS, DUPLICATE -> ended;
+            case DELAY -> ended.minus(DURATION);
+            case KILL_SENDER, KILL_RECEIVER, CRASH_SENDER, CRASH_RECEIVER -> started;
+        };
+    }
+
+    /** Returns whether the warnings of this trial's run say that its fault has met no message. */
+    public boolean hasMissed(List<Warning> warnings) {
+        return warnings.stream()
+                .anyMatch(warning -> warning.kind() == WarningKind.UNMATCHED_FAULT
+                        && warning.subject().equals(toString()));
+    }
+
+    /** Returns the fault of a variant, or empty if the variant is no trial. */
+    public static Optional<MessageTrial> of(Map<String, String> variant) {
+        return Stream.of(values())
+                .filter(fault ->
+                        Variant.isMessageTrial(variant) && fault.toString().equals(variant.get(Variant.FAULT)))
+                .findFirst();
     }
 
     /** Returns the name in scenario files, such as {@code kill-sender}. */

@@ -33,7 +33,7 @@ final class Milestones {
     /** The end of a session that has not failed is listed only if the run has at most this many sessions. */
     private static final int LISTED_SESSIONS_MAX = 5;
 
-    private static final int NO_SESSION = -1;
+    static final int NO_SESSION = -1;
 
     /** The order of the events of one instant, which puts causes before their effects. */
     private enum Order {
@@ -64,6 +64,7 @@ final class Milestones {
     static List<Milestone> of(StoredRun stored, List<PlayedFaults.Fault> faults, boolean isLive) {
         var timeline = new Milestones(stored);
         timeline.addRing();
+        TrialMilestone.of(stored).ifPresent(timeline::addTrial);
         faults.forEach(fault -> timeline.addFault(fault, isLive));
         timeline.addOperations();
         IntStream.range(0, stored.recording().sessions().size()).forEach(timeline::addSession);
@@ -85,6 +86,11 @@ final class Milestones {
     private void add(Duration at, Order order, Tone tone, String title, String text, int session) {
         var time = Collections.min(List.of(at, run.virtualTime()));
         entries.add(new Entry(time, order, new Milestone(time.toMillis(), title, Prose.sentence(text), tone, session)));
+    }
+
+    /** Adds a trial at the start of its millisecond, so that it precedes its consequences. */
+    private void addTrial(Milestone trial) {
+        entries.add(new Entry(Duration.ofMillis(trial.t()), Order.FAULT, trial));
     }
 
     /** Adds the initial ring, and the nodes that joined without an operation, as those of other hosts do. */

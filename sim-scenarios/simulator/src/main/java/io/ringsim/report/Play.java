@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param live present only for a run in progress
  * @param tone the CSS class of the verdict
- * @param opensAt the index of the milestone of the failure; empty if the page has none to open on
+ * @param opensAt the index of the milestone of the failure, or else of a trial's message; empty if the page has none to open on
  * @param involved the nodes that took part in an operation, a session or a fault, in that order
  * @param isColouredByRack whether the nodes of a rack share a colour
  * @param beliefsOmitted whether {@code beliefs} is empty because there were too many changes to display

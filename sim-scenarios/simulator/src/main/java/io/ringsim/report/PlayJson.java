@@ -85,7 +85,7 @@ final class PlayJson {
                 live.isPresent() ? run.summary() : "",
                 endMillis,
                 milestones,
-                failureIn(milestones),
+                failureIn(milestones).or(() -> TrialMilestone.of(stored).map(milestones::indexOf)),
                 Palette.HUES,
                 palette.isByRack(),
                 ring.places(),

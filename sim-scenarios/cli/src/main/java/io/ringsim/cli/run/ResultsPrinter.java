@@ -12,6 +12,7 @@ import io.ringsim.experiment.ResultTable;
 import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.experiment.SuiteResult;
+import io.ringsim.experiment.TrialCost;
 import io.ringsim.file.Variant;
 import io.ringsim.history.RequestCounts;
 import io.ringsim.host.setting.Profile;
@@ -134,12 +135,38 @@ final class ResultsPrinter {
 
     private void printMessageTables(List<MessageTable> tables) {
         for (var table : tables) {
-            var cells = table.toTable(
-                    (trial, word) -> paint(word, trial.outcome() == Status.PASSED, trial.warnings()),
-                    trial -> Optional.empty());
-            out.print("\n" + table.title() + "\n" + terminal.fit(TextTable.of(cells)));
+            out.print("\n" + table.title() + "\n");
+            printColumns(table, table.faults());
+            table.describeMaxima().forEach(this::printWrapped);
         }
-        out.print(tables.isEmpty() ? "" : MessageTable.LEGEND + "\n");
+        if (!tables.isEmpty()) {
+            out.print("\n");
+            printWrapped(MessageTable.LEGEND);
+        }
+    }
+
+    /** Prints the columns of some faults, in as many tables as the width of the terminal requires. */
+    private void printColumns(MessageTable table, List<String> faults) {
+        int count = faults.size();
+        while (count > 1 && !terminal.fits(formatColumns(table, faults.subList(0, count)))) {
+            count--;
+        }
+        out.print(terminal.fit(formatColumns(table, faults.subList(0, count))));
+        if (count < faults.size()) {
+            out.print("\n");
+            printColumns(table, faults.subList(count, faults.size()));
+        }
+    }
+
+    private String formatColumns(MessageTable table, List<String> faults) {
+        return TextTable.of(table.toTable(faults, this::paintTrial, trial -> Optional.empty()));
+    }
+
+    private String paintTrial(ScenarioResult trial, String text) {
+        boolean isExpensive = trial.cost().filter(TrialCost::expensive).isPresent();
+        return isExpensive
+                ? terminal.paint(Color.YELLOW, text)
+                : paint(text, trial.outcome() == Status.PASSED, trial.warnings());
     }
 
     private void printWrapped(String line) {

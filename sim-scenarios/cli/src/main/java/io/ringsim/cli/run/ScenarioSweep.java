@@ -341,7 +341,11 @@ final class ScenarioSweep {
 
     private String describeSweep(int jobs) {
         if (isSuite) {
-            return Amounts.count(states.size(), "scenario") + ", " + Amounts.count(runs.size(), "run") + ", " + jobs
+            long scenarioCount = states.stream()
+                    .filter(state ->
+                            !Variant.isMessageTrial(state.folder.variant().values()))
+                    .count();
+            return Amounts.count(scenarioCount, "scenario") + ", " + Amounts.count(runs.size(), "run") + ", " + jobs
                     + " in parallel";
         }
         var first = states.get(0).folder;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the key {@code every_message}, and the suite {@code every-message}. */
 class EveryMessageTest {
     private static final String BOOTSTRAP = "every-message/bootstrap";
+    static final String ONE_SMALL_FILE = "keyspaces.shop.tables.orders={ rows: 10, row: 1KiB, sstables: 1 }";
 
     @TempDir
     private Path out;
@@ -33,7 +34,9 @@ class EveryMessageTest {
         assertThat(result.out())
                 .containsPattern("Message +duplicate\n")
                 .containsPattern("\nCREDIT from n2 to n1 +ok\n")
-                .containsPattern("\nRETRY of file 0 of shop.orders from n2 to n1 +retried\n");
+                .containsPattern(
+                        "\nRETRY of file 0 of shop.orders from n2 to n1 +retried \\+10(\\.\\d)?s \\+\\d+ KiB\n")
+                .contains("1 run: 1 passed; " + trials.size() + " trials: " + trials.size() + " passed");
         assertThat(Files.readString(out.resolve("every-message-bootstrap/experiment.html")))
                 .contains("duplicated RETRY of file 0 of shop.orders from n2 to n1");
 
@@ -47,12 +50,54 @@ class EveryMessageTest {
                 .containsExactly(first.failedAttempts());
     }
 
+    @Tag("full")
+    @Test
+    void theSuiteFailsIfNoFileIsRetried() {
+        var result = CommandResult.with(
+                "run",
+                BOOTSTRAP,
+                "--set",
+                "every_message=delay",
+                "--set",
+                "model.max_streaming_retries=0",
+                "--set",
+                ONE_SMALL_FILE,
+                "--out",
+                out.toString());
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.out().replaceAll("\\s+", " "))
+                .contains("failed_sessions at most 0", "max_streaming_retries is 0")
+                .doesNotContain("Remedy");
+        assertThat(SuiteResult.read(out).scenarios()).allMatch(row -> row.cost().isEmpty());
+    }
+
+    @Tag("full")
+    @Test
+    void aScenarioMayAllowItsRunAsWrittenToFailASession() {
+        var result = CommandResult.with(
+                "run",
+                BOOTSTRAP,
+                "--set",
+                "every_message=delay",
+                "--set",
+                "model.max_streaming_retries=0",
+                "--set",
+                ONE_SMALL_FILE,
+                "--set",
+                "expect.+={ metric: failed_sessions, max: 1 }",
+                "--out",
+                out.toString());
+
+        assertThat(result.exitCode()).as(result.out()).isZero();
+    }
+
     @Tag("nightly")
     @Test
     void everyRunOfTheSuiteCompletesItsOperation() {
         var result = CommandResult.with("run", "every-message", "--out", out.toString());
 
-        assertThat(requirePassedTrials(result)).hasSizeGreaterThan(200);
+        assertThat(requirePassedTrials(result)).hasSizeGreaterThan(400);
     }
 
     /** Also asserts that each fault has met its message, that no delay fails an attempt, and that a failure names the message. */
