@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
@@ -60,6 +62,8 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         FIXED_DELAY("fixed wait of the protocol", "", ""),
         DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),
         STALL("stalled by a fault at %s", "", ""),
+        FAILED_SESSION("stalled stream with %s, until its session failed", "", ""),
+        NEXT_ATTEMPT("wait for the next attempt", "", ""),
         COORDINATION("waiting for other nodes or the disk", "", "");
 
         private final String text;
@@ -113,7 +117,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
     public String briefCause() {
         // Removes the mention of the node, a trailing clause about rewriting, and anything after ";" or "and".
         return kind.text
-                .replaceAll(" (of|to) %s|, (each )?rewriting.*|;.*| and .*", "")
+                .replaceAll(" (of|to) %s|, (each )?rewriting.*| with %s.*|;.*| and .*", "")
                 .replace("%s", node.value());
     }
 
@@ -128,6 +132,17 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
      */
     Limit withConnectionsAsRemedy() {
         return kind == Kind.REWRITING_THREADS ? new Limit(Kind.REWRITING_CORE, node, bytesPerSecond, time) : this;
+    }
+
+    /** Adds up the times of each resource or wait, and returns those that took any time, the longest first. */
+    static List<Limit> sum(List<Limit> limits) {
+        var times = new LinkedHashMap<Limit, Duration>();
+        limits.forEach(limit -> times.merge(limit.withTime(Duration.ZERO), limit.time(), Duration::plus));
+        return times.entrySet().stream()
+                .map(total -> total.getKey().withTime(total.getValue()))
+                .filter(limit -> limit.time().isPositive())
+                .sorted(Comparator.comparing(Limit::time).reversed())
+                .toList();
     }
 
     Limit withTime(Duration newTime) {

@@ -37,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -88,7 +89,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 getOrCreateFlow(progress.plan(), node, progress.peer()).onReceived(progress);
             }
         } else if (streamed.event() instanceof RangeStreamer.SessionEnded ended) {
-            getOrCreateFlow(ended.plan(), node, ended.peer()).onSessionEnded();
+            getOrCreateFlow(ended.plan(), node, ended.peer())
+                    .onSessionEnded(ended.session().failure().isPresent());
         }
     }
 
@@ -185,10 +187,14 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     List<Limit> limitsOf(TrackedOperation operation, RunResult.OperationRun run) {
         var duration = run.ended().minus(run.started());
         var operationFlows = flowsWithData(run);
-        var streamingTime = Period.totalLength(
-                Period.union(operationFlows.stream().map(StreamFlow::period).toList()));
-
-        var limits = new ArrayList<>(limitsOutsideStreaming(operation, duration.minus(streamingTime)));
+        var streaming =
+                Period.union(operationFlows.stream().map(StreamFlow::period).toList());
+        var streamingTime = Period.totalLength(streaming);
+        var stall = findFailedSessionStall(run, streaming);
+        var otherTime =
+                duration.minus(streamingTime).minus(stall.map(Limit::time).orElse(Duration.ZERO));
+        var limits = new ArrayList<>(limitsOutsideStreaming(operation, otherTime, streaming));
+        stall.ifPresent(limits::add);
         limits.removeIf(limit -> !isSignificant(limit.time(), duration));
         if (!operationFlows.isEmpty()) {
             limits.addAll(streamingLimits(operationFlows, streamingTime, duration));
@@ -200,8 +206,26 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         if (fetchesRanges && ring.settings().operations().rules().has(Improvement.OWN_STREAM_PROTOCOL)) {
             limits.replaceAll(Limit::withConnectionsAsRemedy);
         }
-        limits.sort(Comparator.comparing(Limit::time).reversed());
-        return limits;
+        return Limit.sum(limits);
+    }
+
+    /** Returns the time in which an operation had no stream but those that were going to fail. */
+    private static Optional<Limit> findFailedSessionStall(RunResult.OperationRun run, List<Period> streaming) {
+        var failed = run.sessions().stream()
+                .filter(session -> !session.failure().isEmpty())
+                .toList();
+        var open = Period.intersect(
+                Period.union(failed.stream()
+                        .map(session -> new Period(session.started(), session.ended()))
+                        .toList()),
+                List.of(new Period(run.started(), run.ended())));
+        return failed.stream()
+                .max(Comparator.comparing(RunResult.SessionRun::ended))
+                .map(last -> Limit.of(Kind.FAILED_SESSION, last.peer()).withTime(lengthOutside(open, streaming)));
+    }
+
+    private static Duration lengthOutside(List<Period> periods, List<Period> excluded) {
+        return Period.totalLength(periods).minus(Period.totalLength(Period.intersect(periods, excluded)));
     }
 
     private List<StreamFlow> flowsWithData(RunResult.OperationRun run) {
@@ -214,8 +238,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 .toList();
     }
 
-    /** Splits the time in which an operation did not stream into its fixed delay and its other work. */
-    private List<Limit> limitsOutsideStreaming(TrackedOperation operation, Duration time) {
+    /** Splits the time in which an operation did not stream into its fixed delay, a slow disk and its other work. */
+    private List<Limit> limitsOutsideStreaming(TrackedOperation operation, Duration time, List<Period> streaming) {
         var fixedDelay = operation
                 .request(Request.class)
                 .map(request -> request.fixedDelay(ring.settings().operations()))
@@ -228,9 +252,25 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             }
         }
         var waitTime = Collections.min(List.of(fixedDelay, time));
+        var workTime = time.minus(waitTime);
+        var work = limitOfWork(operation);
+        var diskTime = work.kind() == Kind.COORDINATION
+                ? Collections.min(List.of(workTime, lengthOutside(diskFaultPeriods(operation), streaming)))
+                : Duration.ZERO;
         return List.of(
                 Limit.of(delayKindOf(operation, fixedDelay), operation.node()).withTime(waitTime),
-                limitOfWork(operation).withTime(time.minus(waitTime)));
+                Limit.of(Kind.BUSY_DISK, operation.node()).withTime(diskTime),
+                work.withTime(workTime.minus(diskTime)));
+    }
+
+    /** Returns the parts of an operation in which a fault has slowed the disk of its node. */
+    private List<Period> diskFaultPeriods(TrackedOperation operation) {
+        var periods = faults.all().stream()
+                .filter(fault -> StreamFlow.slowsDiskOf(fault, operation.node()))
+                .map(fault -> new Period(fault.startedAt(), fault.endedAt()))
+                .toList();
+        var whole = new Period(operation.startedAt(), operation.endedAt().orElseGet(ring::now));
+        return Period.intersect(Period.union(periods), List.of(whole));
     }
 
     /** Divides the streaming time of an operation between a stall by faults and the resources that limited the rest. */

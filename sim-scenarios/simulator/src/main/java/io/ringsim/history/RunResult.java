@@ -36,6 +36,7 @@ import io.ringsim.workload.RequestStats;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.immutables.value.Value;
 
 /**
@@ -432,10 +434,43 @@ public record RunResult(
             limits = List.copyOf(limits);
         }
 
-        /** Returns a copy that includes the earlier attempts. */
-        public OperationRun withEarlierAttempts(Duration firstStart, List<SessionRun> allSessions) {
+        /**
+         * Returns the attempts of one operation as a whole, with the outcome of the last. Its limits include the waits
+         * between the attempts.
+         *
+         * @param attempts in the order of their starts; not empty
+         */
+        public static OperationRun ofAttempts(List<OperationRun> attempts) {
+            return attempts.stream().reduce(OperationRun::followedBy).orElseThrow();
+        }
+
+        private OperationRun followedBy(OperationRun next) {
+            var allLimits = new ArrayList<>(limits);
+            allLimits.addAll(next.limits);
+            allLimits.add(Limit.of(Limit.Kind.NEXT_ATTEMPT, node).withTime(next.started.minus(ended)));
             return new OperationRun(
-                    operation, node, outcome, expected, reason, firstStart, ended, allSessions, dead, limits, failure);
+                    next.operation,
+                    next.node,
+                    next.outcome,
+                    next.expected,
+                    next.reason,
+                    started,
+                    next.ended,
+                    Stream.concat(sessions.stream(), next.sessions.stream()).toList(),
+                    next.dead,
+                    Limit.sum(allLimits),
+                    next.failure);
+        }
+
+        /** Returns the longest limit, and the next one unless that has taken less than a hundredth of its time. */
+        public List<Limit> mainLimits() {
+            return limits.stream()
+                    .limit(2)
+                    .filter(limit -> limit.time()
+                                    .multipliedBy(100)
+                                    .compareTo(limits.getFirst().time())
+                            >= 0)
+                    .toList();
         }
 
         /** Returns a copy with the components that the events alone do not determine. */

@@ -8,6 +8,7 @@ import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.SessionRecord;
 import java.time.Duration;
@@ -63,6 +64,7 @@ final class StreamFlow {
     private final Duration started;
     private Duration chargedAt;
     private long unchargedBytes;
+    private Duration lastArrival;
 
     /** Whether the current file is streamed as an entire SSTable, and not in sections. */
     private boolean isEntire;
@@ -88,6 +90,7 @@ final class StreamFlow {
         this.times = new ResourceTimes(ring, load, sender, receiver);
         this.started = ring.now();
         this.chargedAt = started;
+        this.lastArrival = started;
     }
 
     Period period() {
@@ -122,7 +125,7 @@ final class StreamFlow {
         hasChunks = true;
         var fileCost = ring.streamCost(sender.id(), receiver.id(), table);
         if (isEntireSSTable != isEntire || !fileCost.equals(currentFileCost)) {
-            chargeBatch();
+            chargeBatch(ring.now());
             isEntire = isEntireSSTable;
             currentFileCost = fileCost;
         }
@@ -131,9 +134,14 @@ final class StreamFlow {
     void onReceived(RangeStreamer.Progress progress) {
         long bytes = progress.session().received().progressBytes();
         var previousBytes = progressBySession.put(progress.session().id(), bytes);
-        unchargedBytes += Math.max(0, bytes - (previousBytes == null ? 0 : previousBytes));
-        if (ring.now().minus(chargedAt).compareTo(BATCH_INTERVAL) >= 0) {
-            chargeBatch();
+        long arrived = bytes - (previousBytes == null ? 0 : previousBytes);
+        if (arrived <= 0) {
+            return;
+        }
+        unchargedBytes += arrived;
+        lastArrival = ring.now();
+        if (lastArrival.minus(chargedAt).compareTo(BATCH_INTERVAL) >= 0) {
+            chargeBatch(lastArrival);
         }
     }
 
@@ -142,14 +150,15 @@ final class StreamFlow {
         return new StreamFlow(ring, load, sender, receiver);
     }
 
-    void onSessionEnded() {
-        chargeBatch();
+    /** Ends a session. The time that a failed one has waited after its last byte is no part of the flow. */
+    void onSessionEnded(boolean hasFailed) {
+        chargeBatch(hasFailed ? lastArrival : ring.now());
         openSessionCount = Math.max(0, openSessionCount - 1);
         hasEnded = openSessionCount == 0;
     }
 
     /** Adds to each resource the time that the bytes since the previous charge have taken on it. */
-    private void chargeBatch() {
+    private void chargeBatch(Duration until) {
         if (unchargedBytes > 0) {
             times.chargeThrottles(unchargedBytes, isEntire, isBetweenDatacenters());
             times.chargeHardware(unchargedBytes);
@@ -159,9 +168,9 @@ final class StreamFlow {
                 times.chargeCpu(unchargedBytes, isEntire, currentFileCost, parallelism);
                 times.chargeLatency(unchargedBytes, parallelism);
             }
-            times.chargeUtilization(new Period(chargedAt, ring.now()).seconds());
+            times.chargeUtilization(new Period(chargedAt, until).seconds());
             unchargedBytes = 0;
-            chargedAt = ring.now();
+            chargedAt = until;
         }
     }
 
@@ -184,8 +193,16 @@ final class StreamFlow {
 
         return stallingFaults.stream()
                 .max(Comparator.comparing(fault -> fault.endedAt().minus(fault.startedAt())))
-                .map(longestFault ->
-                        Limit.of(Kind.STALL, stalledEnd(longestFault)).withTime(stallTime));
+                .map(longestFault -> stallBy(longestFault).withTime(stallTime));
+    }
+
+    private Limit stallBy(FaultHistory.Period fault) {
+        var end = fault.isOn(sender.id()) && !fault.isOn(receiver.id()) ? sender.id() : receiver.id();
+        return Limit.of(slowsDiskOf(fault, end) ? Kind.BUSY_DISK : Kind.STALL, end);
+    }
+
+    static boolean slowsDiskOf(FaultHistory.Period fault, NodeId node) {
+        return fault.hadImpactOn(Impact.DISK, node) && !fault.kind().equals(DiskFull.NAME);
     }
 
     private boolean canStall(FaultHistory.Period fault) {
@@ -197,10 +214,6 @@ final class StreamFlow {
     /** Returns the period of a fault at twice its length, because TCP's backoff can stall a stream for that long. */
     private static Period withBackoff(FaultHistory.Period fault) {
         return new Period(fault.startedAt(), fault.endedAt().multipliedBy(2).minus(fault.startedAt()));
-    }
-
-    private NodeId stalledEnd(FaultHistory.Period fault) {
-        return fault.isOn(sender.id()) && !fault.isOn(receiver.id()) ? sender.id() : receiver.id();
     }
 
     /** Returns for how long each resource of this flow was in use during the flow, including by the competing flows. */

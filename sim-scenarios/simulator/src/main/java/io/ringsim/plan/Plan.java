@@ -139,13 +139,14 @@ public record Plan(
                 .toList();
     }
 
-    /** Returns what the operation has spent its time on, the longest part first. */
+    /** Returns what the operation has spent most of its time on, the longest part first. */
     public String describeLimits() {
         var text = new StringBuilder();
-        for (int i = 0; i < run.limits().size(); i++) {
-            var limit = run.limits().get(i);
+        var limits = run.mainLimits();
+        for (int i = 0; i < limits.size(); i++) {
+            var limit = limits.get(i);
             if (i > 0) {
-                text.append(limit.time().equals(run.limits().get(i - 1).time()) ? " and " : ", then ");
+                text.append(limit.time().equals(limits.get(i - 1).time()) ? " and " : ", then ");
             }
             text.append(limit.cause());
             if (limit.kind() == Limit.Kind.RING_DELAY || limit.kind() == Limit.Kind.REPLACE_DELAY) {

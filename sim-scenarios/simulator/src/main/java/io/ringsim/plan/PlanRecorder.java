@@ -225,13 +225,10 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     List<Plan> buildPlans(RunResult result) {
         var plans = new ArrayList<Plan>();
         for (var attempts : OperationFacts.groupAttempts(endedOperations)) {
-            var sessions = new ArrayList<RunResult.SessionRun>();
-            attempts.forEach(attempt ->
-                    sessions.addAll(result.operations().get(attempt.index()).sessions()));
             var last = mergeAttempts(attempts);
-            var run = result.operations()
-                    .get(last.index())
-                    .withEarlierAttempts(attempts.get(0).operation().startedAt(), sessions);
+            var run = RunResult.OperationRun.ofAttempts(attempts.stream()
+                    .map(attempt -> result.operations().get(attempt.index()))
+                    .toList());
             var growth = new TreeMap<NodeId, Long>();
             for (var attempt : attempts) {
                 growthByIndex

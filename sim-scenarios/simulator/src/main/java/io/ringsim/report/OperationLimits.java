@@ -24,7 +24,8 @@ public final class OperationLimits {
 
     /**
      * Finds the kind of operation that took the most time in total, and returns the longest operation of that kind.
-     * Considers only operations that have a limit and either completed or were still running at the end.
+     * The result includes its earlier attempts. Considers only operations that have a limit and either completed or were still
+     * running at the end.
      */
     public static Optional<OperationRun> slowestOperation(RunResult run) {
         return Groups.groupBy(operationsWithLimits(run), OperationRun::operation).values().stream()
@@ -33,13 +34,13 @@ public final class OperationLimits {
     }
 
     /**
-     * Describes each limit of an operation with its percentage of the operation's duration, followed by the faults that
+     * Describes the main limits of an operation, each with its percentage of the operation's duration, followed by the faults that
      * may have slowed the operation.
      */
     public static String describe(OperationRun operation, RunResult run) {
         var text = new StringJoiner("; ");
         for (var limitsOfEqualTime :
-                Groups.groupBy(operation.limits(), Limit::time).values()) {
+                Groups.groupBy(operation.mainLimits(), Limit::time).values()) {
             long percent = Math.round(100.0
                     * limitsOfEqualTime.get(0).time().toNanos()
                     / OperationText.durationOf(operation).toNanos());
@@ -88,11 +89,33 @@ public final class OperationLimits {
     }
 
     private static List<OperationRun> operationsWithLimits(RunResult run) {
-        return run.operations().stream()
+        return withAttempts(run).stream()
                 .filter(operation -> !operation.limits().isEmpty())
                 .filter(operation ->
                         OperationText.isCompleted(operation) || operation.outcome() == Expectation.Outcome.UNFINISHED)
                 .toList();
+    }
+
+    /** Merges each operation that has failed with the next one of its kind on its node. */
+    private static List<OperationRun> withAttempts(RunResult run) {
+        var merged = new ArrayList<OperationRun>();
+        var byTarget = Groups.groupBy(run.operations(), operation -> List.of(operation.operation(), operation.node()));
+        for (var operations : byTarget.values()) {
+            int first = 0;
+            for (int next = 1; next <= operations.size(); next++) {
+                if (next == operations.size() || !isRepeatedBy(operations.get(next - 1), operations.get(next))) {
+                    merged.add(OperationRun.ofAttempts(operations.subList(first, next)));
+                    first = next;
+                }
+            }
+        }
+        return merged;
+    }
+
+    private static boolean isRepeatedBy(OperationRun operation, OperationRun next) {
+        return !OperationText.isCompleted(operation)
+                && operation.outcome() != Expectation.Outcome.INCOMPLETE
+                && operation.ended().compareTo(next.started()) <= 0;
     }
 
     private static long totalNanos(List<OperationRun> operations) {
