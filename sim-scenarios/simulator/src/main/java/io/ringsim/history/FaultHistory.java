@@ -46,6 +46,7 @@ public final class FaultHistory {
         private final Set<String> loggedHits = new HashSet<>();
 
         private String step;
+        private String name;
         private boolean isTriggered;
         private boolean isEndless = true;
         private long matchCount;
@@ -58,6 +59,7 @@ public final class FaultHistory {
             this.links = links;
             this.delay = delay;
             this.step = start.fault() + " at " + Amounts.timestamp(start.at());
+            this.name = start.fault();
         }
 
         /** Returns what the fault did; {@link Impact#NONE} if it found no target. */
@@ -151,8 +153,9 @@ public final class FaultHistory {
         }
 
         /** Records the name of the step that has injected the fault. */
-        public void setStepName(String name) {
-            step = "step " + name + " (" + step + ")";
+        public void setStepName(String label) {
+            step = "step " + label + " (" + step + ")";
+            name = "step " + label + " (" + name + ")";
         }
 
         /** Records that the end of another fault has injected this one, as a stuck disk ends with a crash. */
@@ -163,6 +166,11 @@ public final class FaultHistory {
         /** Returns the step as its author recognizes it: {@code partition at 12s}, or {@code step cut (partition at 12s)}. */
         public String step() {
             return step;
+        }
+
+        /** Returns the step without its time, which may be long before that of a hit: {@code loss}, or {@code step cut (loss)}. */
+        public String name() {
+            return name;
         }
 
         public boolean isOn(NodeId node) {
@@ -292,7 +300,7 @@ public final class FaultHistory {
     }
 
     private void logHit(Period period, SessionId session, ArrivingMessage message, Effect effect) {
-        var text = period.step() + " " + effect.pastTense() + " " + message;
+        var text = period.name() + " " + effect.pastTense() + " " + message;
         if (period.loggedHits.add(session + text)) {
             boolean carriesFile =
                     message.wire() instanceof StreamMessage.File || message.wire() instanceof StreamMessage.Chunk;
@@ -304,7 +312,14 @@ public final class FaultHistory {
                     text,
                     message.table().map(any -> carriesFile ? message.sender() : message.receiver()),
                     message.table().orElse(""),
-                    message.file().orElse(0)));
+                    message.file().orElse(0),
+                    effect.equals(Effect.DROP) ? message.wire().kind() : "",
+                    message.wire() instanceof StreamMessage.File file
+                            ? file.header().sstable()
+                            : "",
+                    message.wire() instanceof StreamMessage.File file
+                            ? file.header().bytes() - file.offset()
+                            : 0));
         }
     }
 

@@ -16,6 +16,7 @@ import static io.ringsim.scenario.Impact.SENT_FILES;
 import static io.ringsim.scenario.Impact.STOPPED;
 import static io.ringsim.scenario.Impact.STREAM_MESSAGES;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.history.FaultHistory.Hit;
 import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.operation.Operation.Cause;
@@ -122,9 +123,11 @@ public record FaultSearch(
                 .orElseGet(() -> nodes.contains(hit.from()) || nodes.contains(hit.to()));
     }
 
-    /** Returns the step of a fault, and what it did: {@code loss at 0s dropped COMPLETE from n2 to n5}. */
+    /** Returns the step of a fault, and what it did: {@code loss dropped COMPLETE from n2 to n5 at 3.1s}. */
     public String describe(Period fault) {
-        return fault.step() + " " + hitOf(fault).map(Hit::text).orElseGet(() -> effectOf(fault));
+        return hitOf(fault)
+                .map(hit -> fault.name() + " " + hit.text() + " at " + Amounts.timestamp(hit.at()))
+                .orElseGet(() -> fault.step() + " " + effectOf(fault));
     }
 
     private String effectOf(Period fault) {

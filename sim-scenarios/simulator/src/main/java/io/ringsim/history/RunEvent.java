@@ -321,8 +321,11 @@ public sealed interface RunEvent {
     /**
      * A fault has acted on a message of a stream session, which {@code node} sent. Repeats on one file are not logged.
      *
-     * @param text the step and its effect: {@code loss at 1s dropped RETRY of file 2 of shop.orders from n5 to n1}
+     * @param text the step and its effect: {@code loss dropped RETRY of file 2 of shop.orders from n5 to n1}
      * @param sender the sender of the file that the message is about; empty if it is about none
+     * @param lost the type of the message, as in {@link MessageSent}, if the fault has dropped it; otherwise empty
+     * @param sstable the SSTable of the file that the message announces; empty if it announces none
+     * @param bytes the length of that file
      */
     @JsonTypeName("fault-hit")
     record FaultHit(
@@ -333,8 +336,15 @@ public sealed interface RunEvent {
             String text,
             Optional<NodeId> sender,
             String table,
-            int sequence)
+            int sequence,
+            String lost,
+            String sstable,
+            long bytes)
             implements OfNode {
+        public boolean isLoss() {
+            return !lost.isEmpty();
+        }
+
         @Override
         public Optional<String> logText() {
             return Optional.of("fault: " + text);

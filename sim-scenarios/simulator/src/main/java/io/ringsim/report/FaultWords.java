@@ -59,8 +59,8 @@ record FaultWords(String start, String effect, String end, String label) {
                         label);
             case "corrupt-file" ->
                 new FaultWords(
-                        "The next file from " + who + " is corrupted",
-                        "The stored file stays intact",
+                        "Files from " + who + " will be corrupted in transit",
+                        detail + ". The stored files stay intact",
                         "",
                         name + " from " + who);
             case "bit-rot" ->
@@ -100,6 +100,6 @@ record FaultWords(String start, String effect, String end, String label) {
     }
 
     private static FaultWords ofMessages(String participle, String noun, String name, String detail) {
-        return new FaultWords("Messages are " + participle, detail, noun + " ends", name + " " + detail);
+        return new FaultWords("Messages will be " + participle, detail, noun + " ends", name + " " + detail);
     }
 }

@@ -38,6 +38,7 @@ final class Milestones {
     /** The order of the events of one instant, which puts causes before their effects. */
     private enum Order {
         RING,
+        MESSAGE,
         SESSION_END,
         COMPLETION,
         FAULT,
@@ -68,6 +69,7 @@ final class Milestones {
         faults.forEach(fault -> timeline.addFault(fault, isLive));
         timeline.addOperations();
         IntStream.range(0, stored.recording().sessions().size()).forEach(timeline::addSession);
+        timeline.addLosses();
         timeline.addClientFailures();
         timeline.addFailedChecks(isLive);
         if (!isLive) {
@@ -196,7 +198,7 @@ final class Milestones {
         }
     }
 
-    /** Adds the sessions of a stream plan, at the time when those that began together are all prepared. */
+    /** Adds the sessions of a stream plan, when those that began together are all prepared, but before one of them ends. */
     private void addPlan(List<Session> sessions) {
         var streaming = sessions.stream()
                 .filter(session -> PlayedSessions.totalBytes(session) > 0)
@@ -217,7 +219,9 @@ final class Milestones {
         var title = Collections.disjoint(senders, receivers)
                 ? Prose.list(senders) + verb + bytes + " to " + Prose.list(receivers)
                 : Prose.list(receivers) + " receive " + bytes + " from other replicas";
-        var at = first.get(first.size() - 1).start().at();
+        var prepared = first.getLast().start().at();
+        boolean areAllOpen = first.stream().allMatch(session -> PlayedSessions.isOpenAt(session, prepared));
+        var at = areAllOpen ? prepared : first.getFirst().start().at();
         add(at, Order.CONSEQUENCE, Tone.PLAIN, title, "", recording.sessions().indexOf(first.get(0)));
         addPlan(streaming.subList(first.size(), streaming.size()));
     }
@@ -230,8 +234,13 @@ final class Milestones {
             if (message.isRetry()) {
                 var text = message.from() + " asks " + (message.from().equals(to) ? from : to) + " to resend "
                         + (message.text().isEmpty() ? "the file" : message.text());
-                var at = Duration.ofMillis(message.at() + 1).minusNanos(1);
-                add(at, Order.CONSEQUENCE, Tone.FAULT, message.from() + " detects a corrupt file", text, index);
+                add(
+                        timeOf(message, session),
+                        Order.MESSAGE,
+                        Tone.FAULT,
+                        message.from() + " detects a corrupt file",
+                        text,
+                        index);
             }
         }
         if (session.end().isEmpty()) {
@@ -248,6 +257,36 @@ final class Milestones {
                     : PlayedSessions.describeOpenAt(session, end.at());
             add(end.at(), Order.SESSION_END, Tone.PLAIN, title, "", index);
         }
+    }
+
+    /** Adds the first message that each session has lost. */
+    private void addLosses() {
+        var losses = Groups.groupBy(
+                recording.hits().stream().filter(RunEvent.FaultHit::isLoss).toList(),
+                hit -> Recording.Link.of(hit.plan(), hit.node(), hit.to()));
+        for (int i = 0; i < recording.sessions().size(); i++) {
+            var start = recording.sessions().get(i).start();
+            var lost = losses.remove(Recording.Link.of(start.plan(), start.node(), start.peer()));
+            if (lost != null) {
+                addLoss(lost, i);
+            }
+        }
+        losses.values().forEach(beforePrepared -> addLoss(beforePrepared, NO_SESSION));
+    }
+
+    private void addLoss(List<RunEvent.FaultHit> lost, int session) {
+        var first = lost.getFirst();
+        var title = "The " + first.lost() + " from " + first.node() + " to " + first.to() + " is lost";
+        var others = lost.size() > 1 ? ". Further losses in this session: " + (lost.size() - 1) : "";
+        add(first.at(), Order.MESSAGE, Tone.FAULT, title, Prose.capitalize(first.text()) + others, session);
+    }
+
+    /** Returns the end of a message's millisecond, so that it follows its causes, or else the end of its session in it. */
+    private static Duration timeOf(Recording.SessionMessage message, Session session) {
+        return session.end()
+                .map(RunEvent::at)
+                .filter(end -> end.toMillis() == message.at())
+                .orElseGet(() -> Duration.ofMillis(message.at() + 1).minusNanos(1));
     }
 
     /** Adds each period in which client requests failed, at its end, when their number is known. */

@@ -194,6 +194,7 @@ record Play(
             PLAIN,
             FILE,
             RETRY,
+            LOST,
             NOTE
         }
     }

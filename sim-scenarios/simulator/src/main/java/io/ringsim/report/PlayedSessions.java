@@ -1,5 +1,7 @@
 package io.ringsim.report;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunActivity.Session;
 import io.ringsim.history.RunEvent;
@@ -167,26 +169,7 @@ final class PlayedSessions {
                 .toMillis();
         int limit = Math.max(
                 FILES_PER_SESSION_MIN, FILES_MAX / stored.recording().sessions().size());
-        var files = new ArrayList<Play.PlayedFile>();
-        var hitsByFile = Groups.groupBy(ownHits, hit -> new FileId(hit.sender(), hit.table(), hit.sequence()));
-        for (var file : session.files()) {
-            var id = new FileId(Optional.of(file.sender()), file.table(), file.sequence());
-            var touches = hitsByFile.getOrDefault(id, List.of()).stream()
-                    .map(RunEvent.FaultHit::text)
-                    .collect(Collectors.joining("; "));
-            if (files.size() < limit || !file.isUneventful() || !touches.isEmpty()) {
-                var outcome = RunJson.lowerCaseName(file.outcome()).replace('_', ' ');
-                files.add(new Play.PlayedFile(
-                        file.sender(),
-                        file.table(),
-                        file.sequence(),
-                        file.sstable(),
-                        file.bytes(),
-                        file.attempts(),
-                        outcome,
-                        touches));
-            }
-        }
+        var files = files(session, ownHits, limit);
         return new Play.PlayedSession(
                 session.id(),
                 session.operation(),
@@ -200,9 +183,55 @@ final class PlayedSessions {
                 state(session),
                 describeOutcome(session),
                 session.curve(),
-                talk(session, ownHits),
+                talk(session),
                 files,
                 describeFiles(session, files.size()));
+    }
+
+    /** Returns the first files, all eventful ones, and those whose announcement was lost, of which a receiver has no record. */
+    private static List<Play.PlayedFile> files(Session session, List<RunEvent.FaultHit> ownHits, int limit) {
+        var files = new ArrayList<Play.PlayedFile>();
+        var hitsByFile = Groups.groupBy(ownHits, hit -> new FileId(hit.sender(), hit.table(), hit.sequence()));
+        for (var file : session.files()) {
+            var id = new FileId(Optional.of(file.sender()), file.table(), file.sequence());
+            var touches = requireNonNullElse(hitsByFile.remove(id), List.<RunEvent.FaultHit>of());
+            if (files.size() < limit || !file.isUneventful() || !touches.isEmpty()) {
+                boolean isLost =
+                        !file.isUneventful() && findLostAnnouncement(touches).isPresent();
+                var outcome =
+                        isLost ? "lost" : RunJson.lowerCaseName(file.outcome()).replace('_', ' ');
+                files.add(new Play.PlayedFile(
+                        file.sender(),
+                        file.table(),
+                        file.sequence(),
+                        file.sstable(),
+                        file.bytes(),
+                        file.attempts(),
+                        outcome,
+                        describe(touches)));
+            }
+        }
+        hitsByFile.forEach((id, touches) -> findLostAnnouncement(touches)
+                .ifPresent(lost -> files.add(new Play.PlayedFile(
+                        id.sender().orElseThrow(),
+                        id.table(),
+                        id.sequence(),
+                        lost.sstable(),
+                        lost.bytes(),
+                        /* attempts= */ 1,
+                        "lost",
+                        describe(touches)))));
+        return files;
+    }
+
+    private static Optional<RunEvent.FaultHit> findLostAnnouncement(List<RunEvent.FaultHit> hits) {
+        return hits.stream()
+                .filter(hit -> hit.isLoss() && !hit.sstable().isEmpty())
+                .findFirst();
+    }
+
+    private static String describe(List<RunEvent.FaultHit> hits) {
+        return hits.stream().map(RunEvent.FaultHit::text).collect(Collectors.joining("; "));
     }
 
     /** Says which files the page lists. An entire SSTable is one row, but counts as several files in the totals. */
@@ -220,24 +249,35 @@ final class PlayedSessions {
     }
 
     /** Returns the messages, the faults and the failure of a session, in time order. */
-    private List<Play.Talk> talk(Session session, List<RunEvent.FaultHit> ownHits) {
+    private List<Play.Talk> talk(Session session) {
         var rows = new ArrayList<Play.Talk>();
         for (var fault : faults) {
             if (fault.meets(session)) {
                 rows.add(note(fault.run().started(), fault.words().start()));
             }
         }
+        var failure = session.end().map(RunEvent.SessionEnded::failure).orElse("");
         for (var message : stored.recording().messagesOf(session)) {
-            var plain = message.isFile() ? Play.Talk.Style.FILE : Play.Talk.Style.PLAIN;
-            var style = message.isRetry() ? Play.Talk.Style.RETRY : plain;
-            rows.add(new Play.Talk(message.at(), message.from().value(), message.label(), style));
+            rows.add(row(message, failure));
         }
-        ownHits.forEach(hit -> rows.add(note(hit.at(), hit.text())));
         session.end()
                 .filter(end -> end.state() == State.FAILED)
                 .ifPresent(end -> rows.add(note(end.at(), end.failure())));
         rows.sort(Comparator.comparingLong(Play.Talk::at));
         return rows;
+    }
+
+    /** Returns the row of a message. It omits a reason that the note on the session's failure has too. */
+    private static Play.Talk row(Recording.SessionMessage message, String failure) {
+        boolean repeatsFailure = message.isFailure() && failure.contains(message.text());
+        var label = repeatsFailure ? message.message() : message.label();
+        var from = message.from().value();
+        var plain = message.isFile() ? Play.Talk.Style.FILE : Play.Talk.Style.PLAIN;
+        return switch (message.fate()) {
+            case SENT -> new Play.Talk(message.at(), from, label, message.isRetry() ? Play.Talk.Style.RETRY : plain);
+            case LOST -> new Play.Talk(message.at(), from, label + " (lost)", Play.Talk.Style.LOST);
+            case HIT -> note(Duration.ofMillis(message.at()), message.text());
+        };
     }
 
     private static Play.Talk note(Duration at, String text) {

@@ -46,17 +46,17 @@ class FailureOriginsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "ringsim | COMPLETE | dropped COMPLETE from n. to n5; n5 failed while it waited for the Complete of n., although n. had ended the session",
-                "ringsim | FILE     | dropped FILE of file 0 of shop.orders from n. to n5; n5 failed while it waited for the next file of n.",
-                "4.1     | FILE     | dropped FILE of file 0 of shop.orders from n. to n5; n5 failed while it waited for the next file of n.",
-                "2.1     | FILE     | dropped FILE of file 0 of shop.orders from n. to n5; n5 failed while it waited for the next file of n."
+                "ringsim | COMPLETE | dropped COMPLETE from n. to n5 at [1-9][0-9.]+s; n5 failed while it waited for the Complete of n., although n. had ended the session",
+                "ringsim | FILE     | dropped FILE of file 0 of shop.orders from n. to n5 at [1-9][0-9.]+s; n5 failed while it waited for the next file of n.",
+                "4.1     | FILE     | dropped FILE of file 0 of shop.orders from n. to n5 at [1-9][0-9.]+s; n5 failed while it waited for the next file of n.",
+                "2.1     | FILE     | dropped FILE of file 0 of shop.orders from n. to n5 at [1-9][0-9.]+s; n5 failed while it waited for the next file of n."
             })
     void aDroppedMessageIsNamedWithItsStepAndARetryOvercomesIt(String profile, String type, String headline) {
         var fault = "{ at: 500ms, name: drop, fault: loss, message: " + type + ", to: n5, next: 1 }, ";
 
         var failed = run(profile, fault + bootstrap(""), "");
 
-        assertThat(failed.summary()).matches("bootstrap n5 failed: step drop \\(loss at 0.5s\\) " + headline);
+        assertThat(failed.summary()).matches("bootstrap n5 failed: step drop \\(loss\\) " + headline);
         assertThat(failed.remedy()).contains("add retry: 30s to bootstrap n5");
         assertThat(run(profile, fault + bootstrap(", retry: 30s"), "").reason()).isEmpty();
     }
@@ -171,7 +171,7 @@ class FailureOriginsTest {
                 ring + "timeline: [" + bootstrap("") + ", { at: 2s, fault: loss, message: CHUNK, from: n1, to: n5 }]");
 
         assertThat(run.summary())
-                .contains("loss at 2s dropped CHUNK of file 0 of shop.orders from n1 to n5")
+                .contains("loss dropped CHUNK of file 0 of shop.orders from n1 to n5")
                 .contains("the session of n5 with n1 is STREAMING at 0 B of ", "would time out at 12h");
     }
 

@@ -79,7 +79,7 @@ class MessageSelectionTest implements RunListener {
     void aFailedAttemptNamesTheSelectedMessage(String keys, String message) {
         var run = pass(SIZES, "at: 0s, fault: loss, " + keys);
 
-        assertThat(run.operations().get(0).reason()).contains("loss at 0s dropped " + message);
+        assertThat(run.operations().get(0).reason()).contains("loss dropped " + message);
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class MessageSelectionTest implements RunListener {
         var run = pass(SIZES, "at: 0s, fault: corrupt-file, node: n1, table: shop.orders, file: 2, times: 4");
 
         assertThat(run.operations().get(0).reason())
-                .contains("corrupt-file at 0s corrupted CHUNK of file 2 of shop.orders from n1 to n2");
+                .contains("corrupt-file corrupted CHUNK of file 2 of shop.orders from n1 to n2");
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ class MessageSelectionTest implements RunListener {
         var reordered = pass(SIZES, "at: 0s, fault: reorder, message: FILE, next: 1");
 
         assertThat(delayed.operations()).hasSize(1);
-        assertThat(reordered.operations().get(0).reason()).contains("reorder at 0s delayed FILE of file 0");
+        assertThat(reordered.operations().get(0).reason()).contains("reorder delayed FILE of file 0");
     }
 
     @Test

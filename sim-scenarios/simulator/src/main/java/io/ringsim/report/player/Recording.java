@@ -100,14 +100,33 @@ public record Recording(
      * @param text details to display, such as {@code requests 10 ranges}, or the name of the first file
      */
     public record SessionMessage(
-            long at, NodeId from, String message, int count, long bytes, String text, boolean isRetry) {
+            long at, NodeId from, String message, int count, long bytes, String text, boolean isRetry, Fate fate) {
+        /** What a row stands for. */
+        public enum Fate {
+            SENT,
+            /** A message that a fault has dropped. Its time is that of the loss. */
+            LOST,
+            /** No message, but a note on what a fault has done to one. */
+            HIT
+        }
+
         SessionMessage mergeWith(SessionMessage next) {
-            return new SessionMessage(next.at, from, message, count + next.count, bytes + next.bytes, text, isRetry);
+            return new SessionMessage(
+                    next.at, from, message, count + next.count, bytes + next.bytes, text, isRetry, fate);
+        }
+
+        SessionMessage lostAt(long time) {
+            return new SessionMessage(time, from, message, count, bytes, text, isRetry, Fate.LOST);
         }
 
         /** Returns whether the messages announce files. */
         public boolean isFile() {
             return message.equals("File");
+        }
+
+        /** Returns whether the message reports that its session has failed. */
+        public boolean isFailure() {
+            return message.equals("SessionFailed");
         }
 
         /** Returns the label of the arrow in a diagram. */

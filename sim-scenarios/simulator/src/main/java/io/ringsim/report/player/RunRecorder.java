@@ -8,6 +8,7 @@ import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.report.player.Recording.Link;
 import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.StateChange;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.Impact;
 import java.time.Duration;
@@ -46,7 +47,7 @@ public final class RunRecorder {
             case RunEvent.LivenessChanged changed -> livenessChanges.add(changed);
             case RunEvent.GossipSpread spread -> gossipSpreads.add(spread);
             case RunEvent.InvariantViolated violation -> violations.add(violation);
-            case RunEvent.FaultHit hit -> hits.add(hit);
+            case RunEvent.FaultHit hit -> onHit(hit);
             case RunEvent.BoundApplied bound -> bounds.add(bound);
             default -> onSample(event);
         }
@@ -80,6 +81,15 @@ public final class RunRecorder {
                         fault.impact() == Impact.STOPPED && fault.whom().nodes().contains(node));
     }
 
+    private void onHit(RunEvent.FaultHit hit) {
+        hits.add(hit);
+        messageLog(hit.plan(), hit.node(), hit.to()).add(hit);
+    }
+
+    private SessionMessageLog messageLog(String plan, NodeId node, NodeId peer) {
+        return messageLogs.computeIfAbsent(Link.of(plan, node, peer), any -> new SessionMessageLog());
+    }
+
     private void onMessage(RunEvent.MessageSent event) {
         long at = event.at().toMillis();
         var node = event.node();
@@ -93,8 +103,7 @@ public final class RunRecorder {
         parts.add(event.text());
         parts.add(event.file());
         parts.removeIf(String::isEmpty);
-        messageLogs
-                .computeIfAbsent(Link.of(event.plan(), node, event.to()), any -> new SessionMessageLog())
+        messageLog(event.plan(), node, event.to())
                 .add(new SessionMessage(
                         at,
                         node,
@@ -102,7 +111,8 @@ public final class RunRecorder {
                         /* count= */ 1,
                         event.bytes(),
                         String.join(", ", parts),
-                        event.isRetry()));
+                        event.isRetry(),
+                        SessionMessage.Fate.SENT));
     }
 
     /** Records the progress of the active stream sessions. */

@@ -43,8 +43,8 @@ export function sequenceDiagramOf(run, chosen, paint, width) {
     const time = timestamp(row.t);
     const stamp = time === last ? '' : `<text class="soft" x="${times - 10}" y="${y + 18}" text-anchor="end">${time}</text>`;
     const shape = row.style === 'note' ? `<rect x="${left - 5}" y="${y + 1}" width="${right - left + 10}" height="${height - 5}" rx="4" fill="${paint.panel}" stroke="${paint.fault}"/>`
-      : `<line x1="${row.isOut ? left + 3 : right - 3}" x2="${row.isOut ? right - 4 : left + 4}" y1="${y + height - 7}" y2="${y + height - 7}" stroke="${paint.ink}" stroke-width="${row.style === 'file' ? 2.5 : 1.2}" marker-end="url(#tip)"/>`;
-    const words = lines.map((line, i) => `<text${['note', 'retry'].includes(row.style) ? ' class="faulty"' : ''} x="${(left + right) / 2}" y="${y + 18 + i * LINE}" text-anchor="middle">${escape(line)} </text>`);
+      : arrow(row, row.isOut ? [left + 3, right - 4] : [right - 3, left + 4], y + height - 7, paint);
+    const words = lines.map((line, i) => `<text${['note', 'retry', 'lost'].includes(row.style) ? ' class="faulty"' : ''} x="${(left + right) / 2}" y="${y + 18 + i * LINE}" text-anchor="middle">${escape(line)} </text>`);
     [bottom, last] = [y + height, time];
     return `<g class="row" data-t="${row.t}" data-y="${y}"><rect class="hit" x="0" y="${y}" width="${times - 4}" height="${height}" fill="transparent"/>${stamp}${shape}${words.join('')}</g>`;
   });
@@ -57,6 +57,13 @@ export function sequenceDiagramOf(run, chosen, paint, width) {
   return (peers.length > 1 ? `<p class="soft">Peers: ${escape(peers.join(', '))}</p>` : '')
     + `<svg class="heads" width="${width}" height="30" aria-hidden="true">${ends.map(end => head(end, width)).join('')}</svg>`
     + `<svg width="${width}" height="${bottom + 6}" role="img" aria-label="${escape(spoken)}"><defs>${tip(paint)}</defs>${lifelines.join('')}${drawn.join('')}</svg>`;
+}
+
+/** Draws a message. A lost one is dashed, and ends in a cross before it reaches its receiver. */
+function arrow(row, [from, to], y, paint) {
+  if (row.style !== 'lost') return `<line x1="${from}" x2="${to}" y1="${y}" y2="${y}" stroke="${paint.ink}" stroke-width="${row.style === 'file' ? 2.5 : 1.2}" marker-end="url(#tip)"/>`;
+  const end = from + (to - from) * .85;
+  return `<g class="lost" stroke="${paint.fault}" stroke-width="2"><line x1="${from}" x2="${end}" y1="${y}" y2="${y}" stroke-dasharray="5 4"/><path d="M${end - 4} ${y - 4}l8 8m0 -8l-8 8"/></g>`;
 }
 
 const tip = paint => `<marker id="tip" viewBox="0 0 8 8" refX="7" refY="4" markerUnits="userSpaceOnUse" markerWidth="9" markerHeight="9" orient="auto-start-reverse"><path d="M0 0L8 4L0 8z" fill="${paint.ink}"/></marker>`;
