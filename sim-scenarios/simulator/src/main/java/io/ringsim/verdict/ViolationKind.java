@@ -47,7 +47,7 @@ public enum ViolationKind {
     /** The subject is the operation and its outcome: {@code bootstrap failed}. */
     OPERATION_OUTCOME("%s"),
     OPERATION_HUNG("%s stopped making progress"),
-    STREAM_FAILED("a stream failed without a fault"),
+    STREAM_FAILED("a stream failed unexpectedly"),
     STREAM_HUNG("a stream kept waiting for a silent peer"),
     STREAM_TOO_FAST("a node streamed faster than its limit"),
     WINDOW_EXCEEDED("a node streamed more than its receiver had allowed"),
