@@ -129,6 +129,9 @@ final class StreamPacer implements Pacer {
             this.receiver = ring.node(flow.to());
             this.rest = rest;
             this.ordinaryChunksLeft = hasPolicy ? chunksIn(WINDOWS_PER_STALL) : 0;
+            if (condition(flow.from()).isPresent() || condition(flow.to()).isPresent()) {
+                ordinaryChunksLeft = Math.max(ordinaryChunksLeft, chunksIn(WINDOWS_AFTER_FAULT));
+            }
         }
 
         /** Starts a large step if possible. Returns false if the caller must send an ordinary chunk instead. */
@@ -145,7 +148,8 @@ final class StreamPacer implements Pacer {
             boolean isPaced = isEligible
                     && ordinaryChunksLeft < 0
                     && hasClearLinkToReceiver()
-                    && bytesUntilCondition(flow) > PacedSteps.TRANSFER_BYTES_MIN;
+                    && !isNearCondition(flow.from())
+                    && !isNearCondition(flow.to());
             if (isPaced) {
                 startStep(callback);
             } else {
@@ -394,7 +398,7 @@ final class StreamPacer implements Pacer {
 
     /** Returns whether a condition waits for the bytes of a node whose streams could take large steps. */
     private boolean isWatched(NodeId node) {
-        return bytesUntilCondition(node) < Double.POSITIVE_INFINITY
+        return condition(node).isPresent()
                 && senders.values().stream().anyMatch(sender -> sender.involves(node) && sender.isLarge());
     }
 
@@ -406,15 +410,22 @@ final class StreamPacer implements Pacer {
                         .anyMatch(sender -> sender.rest.streamBytes() < WINDOWS_PER_STALL * windowBytes);
     }
 
-    private double bytesUntilCondition(Flow flow) {
-        return Math.min(bytesUntilCondition(flow.from()), bytesUntilCondition(flow.to()));
+    private Optional<Awaited> condition(NodeId node) {
+        return Optional.ofNullable(awaited.get(node)).filter(last -> now() - last.checkedAt() <= CONDITION_NANOS);
     }
 
-    private double bytesUntilCondition(NodeId node) {
-        var nearest = awaited.get(node);
-        return nearest == null || now() - nearest.checkedAt() > CONDITION_NANOS
-                ? Double.POSITIVE_INFINITY
-                : nearest.bytes();
+    private boolean isNearCondition(NodeId node) {
+        return condition(node)
+                .filter(next -> next.bytes() <= bytesBeforeCondition(node))
+                .isPresent();
+    }
+
+    /** Returns so many bytes that half a window more or less in each stream of a node hardly counts. */
+    private long bytesBeforeCondition(NodeId node) {
+        long streams = senders.values().stream()
+                .filter(sender -> sender.involves(node))
+                .count();
+        return Math.min(streams, SHORT_STREAMS_MAX) * WINDOWS_PER_STALL * windowBytes / 2;
     }
 
     @Override
@@ -538,7 +549,7 @@ final class StreamPacer implements Pacer {
                 node,
                 new Awaited(bytes, now()),
                 (known, next) -> known.checkedAt() == now() && known.bytes() < bytes ? known : next);
-        endStepsAfter(node, Math.max(0, bytes - PacedSteps.TRANSFER_BYTES_MIN));
+        endStepsAfter(node, Math.max(0, bytes - bytesBeforeCondition(node)));
     }
 
     /** Ends the running steps from and to a node at the latest when they have the given length in total. */

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
@@ -215,6 +216,30 @@ class DataChannelsTest {
                 var there = DataChannels.open(PLAIN.withTls(trusting(two, one)))) {
             assertThat(send(here, there, "secret")).isEqualTo("secret");
             assertThat(send(there, here, "secret")).isEqualTo("secret");
+        }
+    }
+
+    @Tag("full")
+    @Test
+    void aReadOfASlowSenderReturnsBeforeItsBufferIsFull() throws Exception {
+        for (boolean hasTls : List.of(false, true)) {
+            try (var here = hasTls ? withSecret("a secret that is long enough for TLS") : DataChannels.open(PLAIN);
+                    var there = hasTls ? withSecret("a secret that is long enough for TLS") : DataChannels.open(PLAIN);
+                    var opening = here.newConnector()) {
+                var arrived = new CompletableFuture<InboundChannel>();
+                var landing = there.expect(arrived::complete);
+                var out = opening.connect(landing.address(), landing.key());
+                try (var in = arrived.get(1, TimeUnit.MINUTES)) {
+                    var read = new FutureTask<>(() -> in.read(1 << 20).remaining());
+                    Thread.ofPlatform().daemon().start(read);
+                    for (int sent = 0; sent < 600 && !read.isDone(); sent++) {
+                        out.write(ByteBuffer.allocate(1));
+                        Thread.sleep(50);
+                    }
+
+                    assertThat(read.get(1, TimeUnit.SECONDS)).isPositive();
+                }
+            }
         }
     }
 

@@ -49,6 +49,8 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
         var lastOperation = run.find(node).flatMap(NodeInspector::operation);
         boolean isIdle = lastOperation.filter(operation -> !operation.isDone()).isEmpty();
         var ring = run.ring();
+        // Announces the condition to streams that start before their sizes are known.
+        run.hasStreamedOrRequestReport(node, Double.POSITIVE_INFINITY);
         if (direction == Direction.SENT) {
             // Until a running operation has sent its first byte, the node's last outgoing plan belongs to an earlier
             // operation, and must be ignored.
