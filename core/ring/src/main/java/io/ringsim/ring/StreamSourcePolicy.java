@@ -18,7 +18,7 @@ public interface StreamSourcePolicy extends Plugin {
      * @param receiver the node that fetches the ranges, which may not be a member yet
      * @param candidates an unmodifiable map from each range to its possible sources, nearest first and at least one;
      *     consistent range movement allows only the replica that loses the range
-     * @return one of the candidates for each range
+     * @return one of the candidates for each range, with exactly the given ranges as keys: a policy cannot split a range
      */
     Map<TokenRange, NodeId> choose(
             TokenRing ring, NodeId receiver, Location location, Map<TokenRange, List<NodeId>> candidates);

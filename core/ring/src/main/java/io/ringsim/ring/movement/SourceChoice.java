@@ -35,6 +35,15 @@ public record SourceChoice(
     Map<TokenRange, NodeId> choose(
             TokenRing ring, NodeId receiver, Location location, Map<TokenRange, List<NodeId>> candidates) {
         var chosen = policy.choose(ring, receiver, location, Collections.unmodifiableMap(candidates));
+        for (var range : chosen.keySet()) {
+            if (range == null || !candidates.containsKey(range)) {
+                throw SourcePolicies.KIND.invalidResult(
+                        policy.name(),
+                        "chose a source for " + range
+                                + ", which is none of the given ranges: a source policy cannot split"
+                                + " or merge ranges. Return one source for each given range; more tokens per node make them smaller");
+            }
+        }
         var sources = new LinkedHashMap<TokenRange, NodeId>();
         for (var entry : candidates.entrySet()) {
             var range = entry.getKey();
@@ -42,7 +51,9 @@ public record SourceChoice(
             var source = chosen.get(range);
             if (source == null || !allowed.contains(source)) {
                 throw SourcePolicies.KIND.invalidResult(
-                        policy.name(), "chose " + source + " for " + range + "; choose one of " + allowed);
+                        policy.name(),
+                        "chose " + (source == null ? "no source" : source) + " for " + range + "; choose one of "
+                                + allowed);
             }
             sources.put(range, source);
         }
