@@ -52,6 +52,11 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
         return instance;
     }
 
+    /** Returns the failure of an instance that has not returned on a thread after the given time, with its current line. */
+    public PluginException hangOf(Thread thread, String time) {
+        return PluginException.hangOf(toString(), plugin.type(), thread, time);
+    }
+
     /**
      * Checks the options by configuring a temporary instance.
      *
@@ -82,18 +87,19 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
                 : String.valueOf(failure.getMessage());
     }
 
-    /** Creates an instance behind a proxy that turns its exceptions and null results into {@link PluginException}s. */
+    /** Creates an instance behind a proxy that turns its exceptions and null results into {@link PluginException}s, and watches its calls. */
     private T newGuardedInstance() {
-        var target = plugin.factory().get();
+        var target = PluginWatchdog.call(this, plugin.type(), plugin.factory());
         var type = kind.type();
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, arguments) -> invoke(target, method, arguments)));
+                (proxy, method, arguments) ->
+                        PluginWatchdog.call(this, plugin.type(), () -> invoke(target, method, arguments))));
     }
 
     @SuppressWarnings("PMD.PreserveStackTrace") // unwraps the InvocationTargetException and keeps its cause
-    private @Nullable Object invoke(Plugin target, Method method, Object[] arguments) throws IllegalAccessException {
+    private @Nullable Object invoke(Plugin target, Method method, Object[] arguments) {
         try {
             var result = method.invoke(target, arguments);
             if (result == null && method.getReturnType() != void.class) {
@@ -108,6 +114,8 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
                 throw outOfMemory;
             }
             throw PluginException.thrownBy(toString(), plugin.type(), thrown.getTargetException());
+        } catch (IllegalAccessException impossible) {
+            throw new LinkageError("the methods of " + kind.type() + " are not public", impossible);
         }
     }
 

@@ -40,7 +40,7 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
     private static List<InstalledPlugin> load(ClassLoader loader) {
         try {
             return ServiceLoader.load(Plugin.class, loader).stream()
-                    .map(provider -> new InstalledPlugin(nameOf(provider.get()), provider.type(), provider))
+                    .map(InstalledPlugin::of)
                     .toList();
         } catch (ServiceConfigurationError | LinkageError error) {
             var problem = error instanceof LinkageError
@@ -53,6 +53,12 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
                             + " needs a public constructor without parameters, and the libraries that it uses",
                     error);
         }
+    }
+
+    private static InstalledPlugin of(ServiceLoader.Provider<Plugin> provider) {
+        var type = provider.type();
+        return new InstalledPlugin(
+                PluginWatchdog.call("plug-in " + type.getName(), type, () -> nameOf(provider.get())), type, provider);
     }
 
     private static String nameOf(Plugin plugin) {

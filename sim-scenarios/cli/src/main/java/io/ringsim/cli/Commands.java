@@ -28,11 +28,13 @@ import io.ringsim.cli.run.SuiteCommand;
 import io.ringsim.cli.run.TraceCommand;
 import io.ringsim.cli.run.ValidateCommand;
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.FatalErrors;
 import io.ringsim.cli.terminal.HelpText;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.file.PluginJars;
 import io.ringsim.input.BadInputException;
+import io.ringsim.plugin.PluginWatchdog;
 import java.io.PrintWriter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -284,7 +286,11 @@ public final class Commands {
             }
             jars.addAll(level.matchedOptionValue(PluginJars.OPTION, List.<Path>of()));
         }
-        try {
+        // A run has its own watchdog, and a host must keep serving. This one covers the rest, such as reading a
+        // scenario.
+        var command = parsed.asCommandLineList().getLast().getCommandSpec().userObject();
+        boolean isWatched = !jars.isEmpty() && !(command instanceof NodeCommand || command instanceof UpCommand);
+        try (var _ = isWatched ? PluginWatchdog.start(hang -> FatalErrors.haltAfter(hang, shell)) : null) {
             UndecodedInput.reject(parsed.expandedArgs()); // picocli decodes an @file as leniently as the JVM
             return PluginJars.run(jars, () -> new CommandLine.RunLast().execute(parsed));
         } catch (BadInputException badInput) {

@@ -40,11 +40,17 @@ public final class ErrorChecks {
 
     /** Returns the violation of an exception. The message of a plug-in's exception also names the plug-in. */
     public static Violation exceptionViolation(Throwable failure) {
-        var violation = Violation.ofException(failure);
         return PluginException.findInCauses(failure)
-                .map(Throwable::getMessage)
-                .map(violation::withMessage)
-                .orElse(violation);
+                .map(ErrorChecks::pluginViolation)
+                .orElseGet(() -> Violation.ofException(failure));
+    }
+
+    private static Violation pluginViolation(PluginException failure) {
+        var message = String.valueOf(failure.getMessage());
+        var violation = failure.getCause() == null
+                ? Violation.of(ViolationKind.PLUGIN_BROKE_RULE, message)
+                : Violation.ofException(failure).withMessage(message);
+        return violation.withCause(Violation.shapeOf(message));
     }
 
     public static Violation unreadableDiskViolation(UnreadableDiskException failure) {

@@ -295,7 +295,7 @@ public record ScenarioResult(
     }
 
     static boolean isInterrupted(RunResult run) {
-        return run.isPartial() && !run.wasEndedBy(EarlyEnd.Kind.ERROR);
+        return run.isPartial() && run.wasEndedBy(EarlyEnd.Kind.INTERRUPTED);
     }
 
     private static Failure failure(FailureGroup group, String replay, Optional<Path> folder) {

@@ -5,6 +5,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.FolderFiles;
+import io.ringsim.sweep.FailurePattern;
 import io.ringsim.sweep.SweepResult;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
@@ -53,7 +54,7 @@ public final class VariantResult {
         totals.add(run);
         warnings.add(run, folder.scenario());
         Map<Metric, Double> metrics = metricsOf(run);
-        digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), run.outcome(), metrics));
+        digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), FailurePattern.of(run), metrics));
         metrics.forEach((metric, value) ->
                 samples.computeIfAbsent(metric, any -> new SummaryStatistics()).addValue(value));
     }

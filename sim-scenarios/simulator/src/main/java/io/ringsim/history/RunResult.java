@@ -382,10 +382,16 @@ public record RunResult(
                 .findFirst();
     }
 
-    /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
+    /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict, or was given up. */
     public boolean isPartial() {
-        return outcome == Verdict.UNDECIDED
-                && (wasEndedBy(EarlyEnd.Kind.INTERRUPTED) || wasEndedBy(EarlyEnd.Kind.ERROR));
+        boolean wasCutShort = wasEndedBy(EarlyEnd.Kind.INTERRUPTED) || wasEndedBy(EarlyEnd.Kind.ERROR);
+        return (outcome == Verdict.UNDECIDED && wasCutShort) || hasHungPlugin();
+    }
+
+    /** Returns whether the run was given up because a plug-in did not return. */
+    public boolean hasHungPlugin() {
+        return failure.filter(violation -> violation.kind() == ViolationKind.PLUGIN_HUNG)
+                .isPresent();
     }
 
     public boolean wasEndedBy(EarlyEnd.Kind kind) {

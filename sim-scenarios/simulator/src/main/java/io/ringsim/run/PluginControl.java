@@ -1,5 +1,7 @@
 package io.ringsim.run;
 
+import io.ringsim.plugin.Plugin;
+import io.ringsim.plugin.PluginWatchdog;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Step;
@@ -91,8 +93,13 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
                             ? "use context.inject with a delay"
                             : "remove the wait, or the key every"));
         }
-        return parts.ring.runUntil(
-                condition, within.orElse(parts.scenario().limits().virtual()));
+        var limit = parts.scenario().limits().virtual();
+        if (parts.ring.now().compareTo(limit) > 0) {
+            throw new IllegalStateException("a plug-in cannot wait beyond limits.virtual");
+        }
+        BooleanSupplier watched =
+                () -> PluginWatchdog.call("the condition of a plug-in", Plugin.class, condition::getAsBoolean);
+        return PluginWatchdog.excuse(() -> parts.ring.runUntil(watched, within.orElse(limit)));
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ final class ResultCollector {
                 .findFirst()
                 .map(failure -> Warning.of(
                                 WarningKind.BROKEN_PLUGIN_RULE, failure.reason(), "change the plug-in or its options")
-                        .withSubject("stream_policy"));
+                        .withSubject(Violation.shapeOf(failure.reason())));
     }
 
     /** Checks a replication strategy plug-in on the initial ring, with and without each member. */

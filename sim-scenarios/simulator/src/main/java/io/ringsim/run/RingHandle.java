@@ -11,7 +11,9 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.TimeSeries;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Request;
+import io.ringsim.plugin.Plugin;
 import io.ringsim.plugin.PluginException;
+import io.ringsim.plugin.PluginWatchdog;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
@@ -425,7 +427,10 @@ final class RingHandle implements SimulatedRing {
     private <T> Optional<T> callInEvent(Supplier<T> callback) {
         runningCallbackCount++;
         try {
-            return Optional.of(callback.get());
+            return Optional.of(
+                    control instanceof PluginControl
+                            ? PluginWatchdog.call("the callback of a plug-in", Plugin.class, callback)
+                            : callback.get());
         } catch (RuntimeException | AssertionError failure) {
             if (!hasWatcherFailed) {
                 hasWatcherFailed = true;

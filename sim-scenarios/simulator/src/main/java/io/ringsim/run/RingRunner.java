@@ -3,11 +3,23 @@ package io.ringsim.run;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.node.Subsystems;
+import io.ringsim.plugin.InstalledPlugin;
+import io.ringsim.plugin.PluginException;
+import io.ringsim.plugin.PluginWatchdog;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
 /** Runs scenarios on simulated rings. */
@@ -31,10 +43,60 @@ public final class RingRunner implements ScenarioRunner {
     @RealWorld("wall-clock time is only reported; the simulation never reads it")
     public RunResult run(Scenario scenario, long seed, RunListener listener) {
         long startNanos = System.nanoTime();
-        return runUntimed(scenario, seed, listener).withWallTime(Duration.ofNanos(System.nanoTime() - startNanos));
+        var result = InstalledPlugin.all().isEmpty()
+                ? runUntimed(scenario, seed, listener, () -> {})
+                : runWatched(scenario, seed, listener);
+        return result.withWallTime(Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
-    private RunResult runUntimed(Scenario scenario, long seed, RunListener listener) {
+    /** Runs on another thread, which is given up if a plug-in hangs. The run then fails, without further results. */
+    @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the cause of the CompletionException
+    @RealWorld("the calling thread only waits for the simulation")
+    private RunResult runWatched(Scenario scenario, long seed, RunListener listener) {
+        var result = new CompletableFuture<RunResult>();
+        Thread.ofPlatform().name("ringsim-run").daemon().start(() -> {
+            try (var watchdog = PluginWatchdog.start(hang -> result.complete(resultOfHang(scenario, seed, hang)))) {
+                result.complete(
+                        runUntimed(scenario, seed, detachedWhenDone(listener, result), watchdog::reportOpenCall));
+            } catch (RuntimeException | Error thrown) {
+                result.completeExceptionally(new CompletionException(thrown));
+            }
+        });
+        try {
+            return result.join();
+        } catch (CompletionException wrapped) {
+            if (wrapped.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw wrapped.getCause() instanceof RuntimeException thrown ? thrown : wrapped;
+        }
+    }
+
+    /** Returns a listener that ends a run which continues after it has been given up, before that run reaches the caller. */
+    @SuppressWarnings("PMD.PreserveStackTrace") // unwraps the InvocationTargetException
+    private static RunListener detachedWhenDone(RunListener listener, Future<RunResult> result) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (result.isDone()) {
+                throw new CancellationException("the run has been given up");
+            }
+            try {
+                return method.invoke(listener, arguments);
+            } catch (InvocationTargetException thrown) {
+                throw thrown.getTargetException();
+            }
+        };
+        return (RunListener)
+                Proxy.newProxyInstance(RunListener.class.getClassLoader(), new Class<?>[] {RunListener.class}, handler);
+    }
+
+    private static RunResult resultOfHang(Scenario scenario, long seed, PluginException hang) {
+        var violation = Violation.of(ViolationKind.PLUGIN_HUNG, String.valueOf(hang.getMessage()));
+        return RunResult.of(scenario.name(), seed, RunResult.Verdict.FAILED)
+                .withReason(violation.describe(Optional.empty()))
+                .withFailure(Optional.of(violation.withCause(Violation.shapeOf(violation.message()))));
+    }
+
+    private RunResult runUntimed(Scenario scenario, long seed, RunListener listener, Runnable beforeClose) {
         RingRun run;
         try {
             run = new RingRun(scenario, seed, listener, subsystems);
@@ -44,7 +106,11 @@ public final class RingRunner implements ScenarioRunner {
         }
         RunResult result;
         try (run) {
-            result = run.run();
+            try {
+                result = run.run();
+            } finally {
+                beforeClose.run();
+            }
         }
         return run.resultAfterClose(result);
     }

@@ -76,6 +76,11 @@ public record Violation(
                 .withCause(place);
     }
 
+    /** Returns a reason without the numbers that differ between seeds, such as those of nodes. Keeps source lines. */
+    public static String shapeOf(String reason) {
+        return reason.replaceAll("(?<!\\.java:|\\d)-?\\d+(\\.\\d+)?", "N");
+    }
+
     public Violation withKind(ViolationKind newKind) {
         return new Violation(newKind, subject, cause, nodes, requests, keys, epochs, location, message, operation);
     }

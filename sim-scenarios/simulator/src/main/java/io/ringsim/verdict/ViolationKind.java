@@ -87,6 +87,9 @@ public enum ViolationKind {
     // Code and scenarios
     /** The subject is the class of the exception, and the cause is its place. */
     EXCEPTION("%s was thrown"),
+    /** The cause is the {@linkplain Violation#shapeOf shape} of the message. */
+    PLUGIN_BROKE_RULE("a plug-in broke a rule"),
+    PLUGIN_HUNG("a plug-in did not return"),
     /** The subject is the name of the assertion. */
     ASSERTION_FAILED("the assertion %s failed"),
     CUSTOM_INVARIANT("the invariant '%s' was violated"),

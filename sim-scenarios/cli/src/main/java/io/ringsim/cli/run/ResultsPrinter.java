@@ -23,6 +23,7 @@ import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sweep.SweepResult;
+import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.Warning;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ import java.util.stream.Collectors;
 final class ResultsPrinter {
     private static final int FAILURES_SHOWN = 20;
     private static final int OTHER_SEEDS_SHOWN = 12;
+    private static final int OTHER_VARIANTS_SHOWN = 5;
     private static final int WRAP_WIDTH = 120;
     private static final String REQUESTS_NOTE =
             "Each retry counts here. clients.error_rate also counts the requests that found no node to connect to.\n\n";
@@ -221,21 +223,23 @@ final class ResultsPrinter {
         }
     }
 
-    /** Returns a key that is equal for the variants of one file that fail alike. */
+    /** Returns a key that is equal for the variants of one file that fail for the same reason. The trials of single messages differ only in their fault. */
     private static Object likenessOf(SuiteResult.Finding finding) {
+        var reason = Variant.isMessageTrial(finding.scenario().variant()) ? "" : Violation.shapeOf(finding.text());
         return finding.failure()
-                .<Object>map(failure -> List.of(finding.scenario().file(), failure.pattern(), failure.missedBound()))
+                .<Object>map(
+                        failure -> List.of(finding.scenario().file(), failure.pattern(), failure.missedBound(), reason))
                 .orElse(finding);
     }
 
     private static String formatOtherVariants(List<SuiteResult.Finding> alike) {
-        return alike.size() == 1
-                ? ""
-                : alike.stream()
-                        .skip(1)
-                        .map(finding ->
-                                String.join(" ", finding.scenario().variant().values()))
-                        .collect(Collectors.joining(", ", " (likewise ", ")"));
+        var others = alike.stream()
+                .skip(1)
+                .map(finding -> String.join(" ", finding.scenario().variant().values()))
+                .toList();
+        int omitted = others.size() - OTHER_VARIANTS_SHOWN;
+        var names = others.stream().limit(OTHER_VARIANTS_SHOWN).collect(Collectors.joining(", "));
+        return others.isEmpty() ? "" : " (likewise " + names + (omitted > 0 ? " and " + omitted + " more)" : ")");
     }
 
     void printTable(ResultTable table, String gap) {

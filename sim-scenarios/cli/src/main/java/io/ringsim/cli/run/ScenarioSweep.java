@@ -143,6 +143,11 @@ final class ScenarioSweep {
             if (lastIndex >= 0) {
                 maybeDiscardAfterFailure(pending.get(lastIndex));
             }
+            if (lastIndex < pending.size() - 1 && !options.stopsAtFirst && !executor.isInterrupted()) {
+                progress.erase();
+                log("a plug-in did not return, so the sweep stops before its last "
+                        + Amounts.count(pending.size() - 1L - lastIndex, "run"));
+            }
         }
         var results = states.stream().map(VariantState::results).toList();
         saveFolders(results);
@@ -318,8 +323,9 @@ final class ScenarioSweep {
         }
     }
 
+    /** A plug-in that hangs ends any sweep: each further run could wait for it again, and lose another thread to it. */
     private boolean endsSweep(RunResult result) {
-        return options.stopsAtFirst && result.outcome() == RunResult.Verdict.FAILED;
+        return result.hasHungPlugin() || (options.stopsAtFirst && result.outcome() == RunResult.Verdict.FAILED);
     }
 
     /** Returns whether the seed gets a run folder even if it passes; see {@code --keep}. */

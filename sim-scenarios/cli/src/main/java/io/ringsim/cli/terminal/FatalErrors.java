@@ -1,5 +1,6 @@
 package io.ringsim.cli.terminal;
 
+import io.ringsim.plugin.PluginException;
 import io.ringsim.runtime.RealWorld;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,15 @@ public final class FatalErrors {
             if (halts) {
                 Runtime.getRuntime().halt(ExitCode.ENVIRONMENT);
             }
+        }
+    }
+
+    /** Reports a plug-in that keeps the command from ending, and ends the process unless another program embeds the command. */
+    public static void haltAfter(PluginException hang, Shell shell) {
+        shell.out().flush();
+        shell.printErr("ringsim: a plug-in did not return: " + hang.getMessage());
+        if (isInstalled) {
+            Runtime.getRuntime().halt(ExitCode.FAILED);
         }
     }
 

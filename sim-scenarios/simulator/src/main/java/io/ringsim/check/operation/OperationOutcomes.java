@@ -4,6 +4,7 @@ import io.ringsim.history.RunLog;
 import io.ringsim.operation.Operation;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Violation;
@@ -40,6 +41,11 @@ public final class OperationOutcomes {
         outcome.sessions().stream()
                 .filter(session -> !session.completed())
                 .forEach(session -> causes.add(session.cause().name()));
+        // The cause OTHER stands for many reasons, such as all failures of plug-ins.
+        outcome.sessions().stream()
+                .filter(session -> !session.completed() && session.cause() == FailureCause.OTHER)
+                .limit(1)
+                .forEach(session -> causes.add(Violation.shapeOf(session.failure())));
         var failure = FailedOperation.failureOf(outcome);
         var nodes = new LinkedHashSet<>(failure.map(Operation.Failure::nodes).orElse(List.of()));
         nodes.add(node);
