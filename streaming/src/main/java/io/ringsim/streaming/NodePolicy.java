@@ -3,7 +3,6 @@ package io.ringsim.streaming;
 import io.ringsim.client.RequestMeter;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
-import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.spi.SessionRecord;
 import io.ringsim.storage.StreamableFile;
@@ -14,13 +13,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the {@link StreamPolicy} of a node for its sessions, one call at a time, and enforces the rules of that interface.
- * Each call throws a {@link PluginException} if the policy throws or breaks a rule. Thread-safe.
+ * Calls the {@link StreamPolicy} of a node for its sessions, and enforces the rules of that interface. Each call throws a
+ * {@link PluginException} if the policy throws or breaks a rule. Only the {@link PolicyThread} may call a plug-in; the other
+ * methods are thread-safe, and never wait for it.
  */
 final class NodePolicy {
     private static final int RETRIES_MAX = 1_000;
@@ -29,25 +30,32 @@ final class NodePolicy {
     private final StreamLimits limits;
     private final StreamingSettings settings;
     private final RequestMeter requests;
-    private final StreamPolicy policy;
-    private final Set<SessionRecorder> senders = new LinkedHashSet<>();
+    private final Set<SessionRecorder> senders = new CopyOnWriteArraySet<>();
+    private @Nullable StreamPolicy plugin;
     private Duration nextRateAt = Duration.ZERO;
 
     NodePolicy(StreamLimits limits, RequestMeter requests) {
         this.limits = limits;
         this.settings = limits.settings();
         this.requests = requests;
-        this.policy = settings.policy().map(ConfiguredPlugin::get).orElse(StreamingSettings.DEFAULT_POLICY);
         if (settings.hasPolicyPlugin()) {
             requests.start();
         }
     }
 
+    /** Creates a plug-in at its first call, so that all of its code runs on one thread. */
+    private StreamPolicy policy() {
+        if (plugin == null && settings.hasPolicyPlugin()) {
+            plugin = settings.policy().orElseThrow().get();
+        }
+        return plugin == null ? StreamingSettings.DEFAULT_POLICY : plugin;
+    }
+
     /** Returns the files of one table in the order in which to send them. */
-    synchronized List<StreamableFile> order(List<StreamableFile> files, SessionRecord session) {
+    List<StreamableFile> order(List<StreamableFile> files, SessionRecord session) {
         var offered = new ArrayList<SessionRecord.File>();
         files.forEach(file -> offered.add(Sides.unstarted(file, offered.size())));
-        var ordered = policy.order(List.copyOf(offered), session, measure());
+        var ordered = policy().order(List.copyOf(offered), session, measure());
         if (ordered.size() != offered.size() || !new HashSet<>(ordered).containsAll(offered)) {
             throw broken("did not return each of " + Amounts.count(files.size(), "file") + " of "
                     + files.get(0).table() + " exactly once from order");
@@ -55,7 +63,7 @@ final class NodePolicy {
         return ordered.stream().map(file -> files.get(file.sequence())).toList();
     }
 
-    synchronized Response onDamagedFile(StreamSession.FileCorrupt corrupt, SessionRecord session) {
+    Response onDamagedFile(StreamSession.FileCorrupt corrupt, SessionRecord session) {
         var file = new DamagedFile(
                 corrupt.table().toString(),
                 corrupt.sequence(),
@@ -65,7 +73,7 @@ final class NodePolicy {
                 corrupt.validBytes(),
                 settings.maxStreamingRetries(),
                 settings.resumeRetries());
-        var response = policy.onDamagedFile(file, session, measure());
+        var response = policy().onDamagedFile(file, session, measure());
         if (response.failure().isPresent()) {
             return response;
         } else if (session.received().retries() >= RETRIES_MAX) {
@@ -83,22 +91,39 @@ final class NodePolicy {
      * @param caller a session that sends files
      * @return the time until the next update is due
      */
-    synchronized Duration maybeUpdateRate(SessionRecorder caller) {
+    Duration maybeUpdateRate(SessionRecorder caller) {
         senders.removeIf(sender -> !isSending(sender.record()));
         senders.add(caller);
         var node = measure();
         if (node.now().compareTo(nextRateAt) >= 0) {
             var sessions = senders.stream().map(SessionRecorder::record).toList();
-            long rate = policy.rate(sessions, node);
+            long rate = policy().rate(sessions, node);
             long minRate = Math.min(node.throttle(), minRate(sessions));
-            if (rate < minRate) {
+            if (rate != 0 && rate < minRate) {
                 throw broken("returned a rate of " + rate + " B/s, but its sessions would stall below "
-                        + Units.formatRate(minRate));
+                        + Units.formatRate(minRate) + "; 0 pauses them");
             }
             limits.throttles().setPolicyRate(rate);
             nextRateAt = node.now().plus(RATE_INTERVAL);
         }
         return nextRateAt.minus(node.now());
+    }
+
+    /** Returns whether the policy has paused the node's streams. */
+    boolean isPaused() {
+        return limits.throttles().isPaused();
+    }
+
+    /** Returns the limit on all outgoing files in bytes per second, or {@link Long#MAX_VALUE} if there is none. */
+    long rateLimit() {
+        boolean isSending = senders.stream().anyMatch(sender -> isSending(sender.record()));
+        return isSending ? limits.throttles().lowestRate(/* toOtherDatacenter= */ false) : throttle();
+    }
+
+    /** Returns the failure of a plug-in that has not answered within {@link #maxWait}. */
+    PluginException hangOf(Thread thread) {
+        var time = Amounts.duration(maxWait()) + ", half of the session's timeout";
+        return settings.policy().orElseThrow().hangOf(thread, time);
     }
 
     private static boolean isSending(SessionRecord session) {
@@ -115,24 +140,25 @@ final class NodePolicy {
         return 1 + bytes / Math.max(1, maxWait().toSeconds());
     }
 
-    private Duration maxWait() {
+    /** Returns the longest time for which a policy may delay a session. */
+    Duration maxWait() {
         var timeouts = settings.timeouts();
         return Collections.min(List.of(timeouts.streamingSocketTimeout(), timeouts.streamTransferTaskTimeout()))
                 .dividedBy(2);
     }
 
-    private Measurements measure() {
+    private long throttle() {
         long throttle = limits.throttles().limits().outbound();
+        return throttle == 0 ? Long.MAX_VALUE : throttle;
+    }
+
+    private Measurements measure() {
         var second = requests.lastSecond();
         return new Measurements(
-                limits.clock().now(),
-                throttle == 0 ? Long.MAX_VALUE : throttle,
-                second.requests(),
-                second.failures(),
-                second.latencyP99());
+                limits.clock().now(), throttle(), second.requests(), second.failures(), second.latencyP99());
     }
 
     private PluginException broken(String problem) {
-        return StreamingSettings.POLICIES.invalidResult(policy.name(), problem);
+        return StreamingSettings.POLICIES.invalidResult(policy().name(), problem);
     }
 }

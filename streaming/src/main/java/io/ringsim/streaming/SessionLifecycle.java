@@ -66,6 +66,11 @@ final class SessionLifecycle {
     /** The ranges that this end records as incomplete, because the peer lacks data in them. */
     private List<MissingData> missing = List.of();
 
+    /** The {@link KeepAlive#pause} of this end. */
+    private String pause = "";
+
+    private String peerPause = "";
+
     /**
      * Creates the lifecycle of a new session.
      *
@@ -108,7 +113,7 @@ final class SessionLifecycle {
     /** Adds the handlers that apply in every state. */
     BehaviorBuilder<Command> withCommonHandlers(BehaviorBuilder<Command> builder) {
         activityWithoutPeer = "";
-        return builder.onMessage(KeepAlive.class, fromPeer(keepAlive -> Behaviors.same()))
+        return builder.onMessage(KeepAlive.class, fromPeer(this::onKeepAlive))
                 .onMessage(Tick.class, this::onTick)
                 .onMessage(SessionFailed.class, this::onPeerFailed)
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
@@ -118,6 +123,23 @@ final class SessionLifecycle {
                 .onSignal(
                         PostStop.class,
                         stop -> fail(FailureCause.SHUTDOWN, setup.wire().self() + " is shutting down"));
+    }
+
+    private Behavior<Command> onKeepAlive(KeepAlive keepAlive) {
+        peerPause = keepAlive.pause();
+        return Behaviors.same();
+    }
+
+    /** Records whether the policy plug-in holds back this end's files. The peer learns it too, because it may time out first. */
+    void setPaused(boolean isPaused) {
+        if (isPaused == pause.isEmpty()) {
+            var policy = setup.settings().policy().orElseThrow();
+            pause = isPaused
+                    ? policy + " has paused the streams of " + setup.wire().self()
+                    : "";
+            timeouts.setPaused(isPaused);
+            setup.wire().send(new KeepAlive(setup.id(), pause));
+        }
     }
 
     private Behavior<Command> onPeerFailed(SessionFailed failure) {
@@ -141,7 +163,13 @@ final class SessionLifecycle {
      * SessionFailed is ignored, because it may be the reply to a keep-alive that crossed the peer's last message.
      */
     BehaviorBuilder<Command> committing(BehaviorBuilder<Command> builder) {
-        return withoutPeer(builder.onMessage(SessionFailed.class, late -> Behaviors.same()), "committing files");
+        var activity = awaitsAcknowledgement() ? "waiting for an acknowledgement" : "committing files";
+        return withoutPeer(builder.onMessage(SessionFailed.class, late -> Behaviors.same()), activity);
+    }
+
+    private boolean awaitsAcknowledgement() {
+        var sent = recorder.side(Direction.SENT);
+        return sent.durableFiles() < sent.totalFiles();
     }
 
     /**
@@ -160,28 +188,42 @@ final class SessionLifecycle {
     }
 
     private SessionTimeout nextTimeout() {
-        return activityWithoutPeer.isEmpty()
-                ? timeouts.next(content.usesDataChannel())
-                : timeouts.ofTransferTask(FailureCause.DISK_ERROR);
+        if (activityWithoutPeer.isEmpty()) {
+            return timeouts.next(content.usesDataChannel());
+        }
+        return timeouts.ofTransferTask(awaitsAcknowledgement() ? FailureCause.STALLED : FailureCause.DISK_ERROR);
     }
 
     private Behavior<Command> onTick(Tick tick) {
         boolean hasPeer = activityWithoutPeer.isEmpty();
-        if (hasPeer && content.awaitsPermit()) {
+        if (hasPeer && content.awaitsPermit() && anyPause().isEmpty()) {
             timeouts.recordWaitForPermit();
         }
         var timeout = nextTimeout();
         if (timeout.remaining().isZero()) {
             Probe.SESSION_TIMED_OUT.reachIf(hasPeer);
             return hasPeer
-                    ? fail(timeout.cause(), setup.peer() + ": " + timeout.reason())
+                    ? failByTimeout(timeout)
                     : failLocally(setup.wire().self(), timeout.cause(), activityWithoutPeer + ": " + timeout.reason());
         }
         maybeCheckAtExpiry(timeout);
         if (tick == Tick.INSTANCE && hasPeer && setup.settings().sendsKeepAlives()) {
-            setup.wire().send(new KeepAlive(setup.id()));
+            setup.wire().send(new KeepAlive(setup.id(), pause));
         }
         return Behaviors.same();
+    }
+
+    private String anyPause() {
+        return pause.isEmpty() ? peerPause : pause;
+    }
+
+    /** A pause explains a lack of content, and also a lack of messages if the peer sends no keep-alives. */
+    private Behavior<Command> failByTimeout(SessionTimeout timeout) {
+        boolean mayBePause =
+                timeout.cause() == FailureCause.STALLED || !setup.settings().sendsKeepAlives();
+        return mayBePause && !anyPause().isEmpty()
+                ? failByPolicy(FailureCause.STALLED, anyPause() + ": " + timeout.reason())
+                : fail(timeout.cause(), setup.peer() + ": " + timeout.reason());
     }
 
     /** Adds a check if the timeout expires before the next tick, because Cassandra's timeouts are punctual. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Tracks when a session last received a message and last made progress, and detects timeouts. */
 final class SessionTimeouts {
@@ -18,6 +19,7 @@ final class SessionTimeouts {
     private final StreamingSettings settings;
     private long lastMessageNanos;
     private long lastProgressNanos;
+    private OptionalLong pausedAtNanos = OptionalLong.empty();
 
     SessionTimeouts(Clock clock, StreamingSettings settings) {
         this.clock = clock;
@@ -35,6 +37,11 @@ final class SessionTimeouts {
      */
     void recordWaitForPermit() {
         lastProgressNanos = clock.nanos();
+    }
+
+    /** Starts or ends a pause by the policy, which may last for the socket timeout in every profile. */
+    void setPaused(boolean isPaused) {
+        pausedAtNanos = isPaused ? OptionalLong.of(clock.nanos()) : OptionalLong.empty();
     }
 
     void recordProgress() {
@@ -70,6 +77,8 @@ final class SessionTimeouts {
             var reason = "no content transferred for " + describe(idleLimit);
             running.add(new SessionTimeout(remaining(lastProgressNanos, idleLimit), FailureCause.STALLED, reason));
         }
+        pausedAtNanos.ifPresent(since -> running.add(new SessionTimeout(
+                remaining(since, limit), FailureCause.STALLED, "no content sent for " + describe(limit))));
         running.add(ofTransferTask(FailureCause.STALLED));
         return Collections.min(running, Comparator.comparing(SessionTimeout::remaining));
     }

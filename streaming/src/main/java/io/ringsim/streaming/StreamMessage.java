@@ -380,6 +380,11 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         }
     }
 
-    /** Shows the peer that the sender is alive, which resets the peer's socket timeout. */
-    record KeepAlive(SessionId session) implements StreamMessage {}
+    /**
+     * Shows the peer that the sender is alive, which resets the peer's socket timeout. Every profile also sends it when a
+     * {@link StreamPolicy} pauses or resumes the sender's files.
+     *
+     * @param pause the description of the current pause, for the reason of a timeout; empty if there is none
+     */
+    record KeepAlive(SessionId session, String pause) implements StreamMessage {}
 }

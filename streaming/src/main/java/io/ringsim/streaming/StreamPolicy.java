@@ -13,9 +13,10 @@ import org.apiguardian.api.API;
  * file, and the rate. Scenarios select it with {@code model.stream_policy}, and hosts with
  * {@code ringsim.host.stream-policy}. The default methods are the default policy.
  *
- * <p>Each start of a node creates one instance, which all of its sessions share. Calls never overlap, so an instance may
- * keep state in plain fields. A method must not block. If it throws, or breaks a rule stated here, the session that
- * called it fails with the name of the policy. No result can skip a file or a checksum.
+ * <p>Each start of a node creates one instance, which all of its sessions share. A host calls it on one dedicated thread, so
+ * an instance may keep state in plain fields. A method must not block. If it throws, breaks a rule stated here, or has not
+ * returned after half of {@code streaming_socket_timeout}, the session that called it fails with the name of the policy. No
+ * result can skip a file or a checksum.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public interface StreamPolicy extends Plugin {
@@ -46,9 +47,9 @@ public interface StreamPolicy extends Plugin {
      * that sends files, and first before the first file. The node's throttles still apply, so a policy can only lower the rate.
      *
      * @param sessions an unmodifiable list of the open sessions that send files; never empty
-     * @return bytes per second, or {@link Long#MAX_VALUE} (the default) for no further limit. Unless it reaches
-     *     {@link Measurements#throttle}, the rate must let each session send 1 MiB, or all of its files, in half of
-     *     {@code streaming_socket_timeout}
+     * @return bytes per second; {@link Long#MAX_VALUE} (the default) for no further limit; or 0 for a pause, which fails the
+     *     sessions if it lasts for {@code streaming_socket_timeout}. Unless it reaches {@link Measurements#throttle}, a
+     *     positive rate must let each session send its largest chunk, or all of its files, in half of that timeout
      */
     default long rate(List<SessionRecord> sessions, Measurements node) {
         return Long.MAX_VALUE;

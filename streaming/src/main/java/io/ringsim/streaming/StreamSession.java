@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.TableId;
-import io.ringsim.plugin.PluginException;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
@@ -39,6 +38,7 @@ import io.ringsim.streaming.StreamMessage.Summary;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -127,6 +127,12 @@ final class StreamSession implements Handshake.Session {
         INSTANCE
     }
 
+    /** The answer of the policy, as the step of the session that applies it. */
+    record PolicyAnswered(Supplier<Behavior<Command>> nextStep) implements Local {}
+
+    /** Signals that the time for the policy's next answer has passed, unless the count has grown since. */
+    record PolicyOverdue(int answerCount) implements Local {}
+
     /** Signals that the timeouts are due for a check. */
     enum Tick implements Local {
         /** The periodic check, which also sends a keep-alive. */
@@ -176,6 +182,7 @@ final class StreamSession implements Handshake.Session {
     private final List<KeyspaceRanges> requests;
     private final SessionContent content;
     private final SessionLifecycle lifecycle;
+    private final PolicyCalls policyCalls;
     private final SessionRecorder recorder;
     private final Handshake handshake;
     private final boolean isInitiator;
@@ -184,6 +191,9 @@ final class StreamSession implements Handshake.Session {
 
     /** Whether this end receives from a peer that lacks data in the requested ranges. */
     private boolean acceptsIncomplete;
+
+    /** The files to send, in the policy's order, of the tables whose transfer tasks have not begun. */
+    private final SortedMap<TableId, List<StreamableFile>> unsent = new TreeMap<>();
 
     private StreamSession(
             ActorContext<Command> context,
@@ -199,6 +209,7 @@ final class StreamSession implements Handshake.Session {
         this.selectionId = setup.id().selectionFor(setup.peer());
         this.content = setup.contentFactory().open(context, setup.id(), setup.wire(), selectionId);
         this.lifecycle = new SessionLifecycle(context, setup, transfers, content, selectionId);
+        this.policyCalls = new PolicyCalls(context, setup, lifecycle);
         lifecycle.report(SessionStep.Type.INITIALIZED, isInitiator ? "initiator" : "follower");
         if (!requests.isEmpty()) {
             // Notify the store now, and not when the peer's Prepare arrives, because by then the peer has already
@@ -273,19 +284,41 @@ final class StreamSession implements Handshake.Session {
         }
         lifecycle.enter(State.STREAMING);
         lifecycle.recordTotals(OpenTasks.summaries(files), incoming);
-        return withPolicy(() -> {
-            var outgoing = OpenTasks.byTable(files);
-            outgoing.replaceAll((table, ofTable) -> setup.policy().order(ofTable, recorder.record()));
-            maybeUpdateRate();
-            var tasks = spawnTasks(outgoing, incoming);
-            lifecycle.reportPrepared();
-            return advance(tasks, /* hasPeerCompleted= */ false);
-        });
+        var outgoing = OpenTasks.byTable(files);
+        var tasks = spawnTasks(List.copyOf(outgoing.keySet()), incoming);
+        if (!outgoing.isEmpty()) {
+            policyCalls.ask(() -> order(outgoing), ordered -> onOrdered(ordered, tasks));
+        }
+        lifecycle.reportPrepared();
+        return advance(tasks, /* hasPeerCompleted= */ false);
+    }
+
+    private SortedMap<TableId, List<StreamableFile>> order(SortedMap<TableId, List<StreamableFile>> outgoing) {
+        var ordered = new TreeMap<>(outgoing);
+        ordered.replaceAll((table, files) -> setup.policy().order(files, recorder.record()));
+        return ordered;
+    }
+
+    /** Starts to send, after a policy plug-in has chosen the first rate. */
+    private Behavior<Command> onOrdered(SortedMap<TableId, List<StreamableFile>> ordered, OpenTasks tasks) {
+        unsent.putAll(ordered);
+        return setup.settings().hasPolicyPlugin() ? updateRate(() -> startSenders(tasks)) : startSenders(tasks);
+    }
+
+    /** Starts the transfer tasks that wait, or only the next one if the protocol sends one file at a time. */
+    private Behavior<Command> startSenders(OpenTasks tasks) {
+        while (!unsent.isEmpty()) {
+            var table = unsent.pollFirstEntry();
+            tasks.tellSender(table.getKey(), new TransferTask.Begin(table.getValue()));
+            if (protocol().sendsOneByOne()) {
+                break;
+            }
+        }
+        return Behaviors.same();
     }
 
     /** Spawns one task per table and direction. The store is prepared before the peer gets any credit. */
-    private OpenTasks spawnTasks(SortedMap<TableId, List<StreamableFile>> outgoing, List<Summary> incoming) {
-        boolean oneByOne = protocol().sendsOneByOne();
+    private OpenTasks spawnTasks(List<TableId> outgoing, List<Summary> incoming) {
         var tasks = OpenTasks.NONE;
         for (var summary : incoming) {
             if (summary.files() > 0 || summary.isIncomplete()) {
@@ -298,14 +331,9 @@ final class StreamSession implements Handshake.Session {
                 .filter(summary -> summary.files() > 0)
                 .map(Summary::table)
                 .toList();
-        content.begin(List.copyOf(outgoing.keySet()), withFiles);
-        for (var table : outgoing.entrySet()) {
-            var sender = spawnSender(
-                    table.getKey(), table.getValue(), tasks.sending().size());
-            if (tasks.sending().isEmpty() || !oneByOne) {
-                sender.tell(TransferTask.Begin.INSTANCE);
-            }
-            tasks = tasks.withSender(table.getKey(), sender);
+        content.begin(outgoing, withFiles);
+        for (var table : outgoing) {
+            tasks = tasks.withSender(table, spawnSender(table, tasks.sending().size()));
         }
         return tasks;
     }
@@ -320,10 +348,10 @@ final class StreamSession implements Handshake.Session {
         return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }
 
-    private ActorRef<TransferTask.Command> spawnSender(TableId table, List<StreamableFile> files, int taskIndex) {
+    private ActorRef<TransferTask.Command> spawnSender(TableId table, int taskIndex) {
         var queue = content.queueFor(table);
         var task = TransferTask.create(
-                table, files, protocol().sendsOneByOne(), queue, setup.store(), selectionId, context.getSelf());
+                table, protocol().sendsOneByOne(), queue, setup.store(), selectionId, context.getSelf());
         return spawn(TransferTask.Command.class, task, "transfer-" + taskIndex);
     }
 
@@ -403,7 +431,9 @@ final class StreamSession implements Handshake.Session {
                 .onMessage(FileArrived.class, arrived -> onFileArrived(arrived, tasks))
                 .onMessage(FileCorrupt.class, this::onFileCorrupt)
                 .onMessage(RetryDue.class, this::onRetryDue)
-                .onMessageEquals(RateDue.INSTANCE, () -> withPolicy(this::onRateDue))
+                .onMessageEquals(RateDue.INSTANCE, this::onRateDue)
+                .onMessage(PolicyAnswered.class, policyCalls::onAnswered)
+                .onMessage(PolicyOverdue.class, policyCalls::onOverdue)
                 .onMessage(FileSent.class, this::onFileSent)
                 .onMessage(FileReceived.class, received -> onFileReceived(received, tasks, hasPeerCompleted))
                 .onMessage(TableSent.class, sent -> onTableSent(sent.table(), tasks, hasPeerCompleted))
@@ -430,7 +460,7 @@ final class StreamSession implements Handshake.Session {
         lifecycle.report(SessionStep.Type.TRANSFER_TASK_COMPLETE, table + ": all files are acknowledged");
         content.onTableDone(table);
         OpenTasks remaining = tasks.withoutSender(table);
-        maybeStartNextSender(remaining);
+        startSenders(remaining);
         return advance(remaining, hasPeerCompleted);
     }
 
@@ -460,13 +490,6 @@ final class StreamSession implements Handshake.Session {
 
     private List<KeyspaceRanges> unownedRanges(TableId table, FileHeader header) {
         return setup.unownedRanges(List.of(new KeyspaceRanges(table.keyspace(), header.sections())));
-    }
-
-    /** Starts the next table's transfer task, if the protocol sends one file at a time. */
-    private void maybeStartNextSender(OpenTasks tasks) {
-        if (protocol().sendsOneByOne() && !tasks.sending().isEmpty()) {
-            tasks.tellSender(tasks.sending().keys().get(0), TransferTask.Begin.INSTANCE);
-        }
     }
 
     private Behavior<Command> onFinished(StreamFinished finished, OpenTasks tasks) {
@@ -511,7 +534,8 @@ final class StreamSession implements Handshake.Session {
                     "file " + corrupt.sequence() + " of " + corrupt.table() + " is corrupt: " + corrupt.description();
             return lifecycle.fail(FailureCause.CORRUPT_TRANSFER, reason);
         }
-        return withPolicy(() -> respond(corrupt, setup.policy().onDamagedFile(corrupt, recorder.record())));
+        return policyCalls.ask(
+                () -> setup.policy().onDamagedFile(corrupt, recorder.record()), response -> respond(corrupt, response));
     }
 
     private Behavior<Command> respond(FileCorrupt corrupt, StreamPolicy.Response response) {
@@ -546,25 +570,21 @@ final class StreamSession implements Handshake.Session {
     }
 
     private Behavior<Command> onRateDue() {
-        maybeUpdateRate();
+        var sent = recorder.side(Direction.SENT);
+        if (sent.durableFiles() < sent.totalFiles()) {
+            return updateRate(Behaviors::same);
+        }
+        lifecycle.setPaused(false);
         return Behaviors.same();
     }
 
     /** Lets a policy plug-in choose the node's rate, now and periodically, while this end has files to send. */
-    private void maybeUpdateRate() {
-        var sent = recorder.side(Direction.SENT);
-        if (setup.settings().hasPolicyPlugin() && sent.durableFiles() < sent.totalFiles()) {
-            context.scheduleOnce(setup.policy().maybeUpdateRate(recorder), context.getSelf(), RateDue.INSTANCE);
-        }
-    }
-
-    /** Runs a step that calls the policy, and fails the session if the policy throws or breaks a rule. */
-    private Behavior<Command> withPolicy(Supplier<Behavior<Command>> step) {
-        try {
-            return step.get();
-        } catch (PluginException failure) {
-            return lifecycle.failByPolicy(FailureCause.OTHER, String.valueOf(failure.getMessage()));
-        }
+    private Behavior<Command> updateRate(Supplier<Behavior<Command>> nextStep) {
+        return policyCalls.ask(() -> setup.policy().maybeUpdateRate(recorder), interval -> {
+            context.scheduleOnce(interval, context.getSelf(), RateDue.INSTANCE);
+            lifecycle.setPaused(setup.policy().isPaused());
+            return nextStep.get();
+        });
     }
 
     private Behavior<Command> onFileSent(FileSent file) {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -52,6 +53,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      * @param pacer paces the chunks of size-only tables, which use the messaging network even if there are data channels
      * @param messages receives the messages and outcomes of all sessions, on the thread that sends or receives them; must not block
      * @param requests the node's client requests, for its {@link StreamPolicy}; if empty, the policy sees none
+     * @param rateLimit receives, when the streamer starts, a thread-safe gauge of the node's limit on all outgoing files in
+     *     bytes per second: 0 in a pause, and {@link Long#MAX_VALUE} if there is none
      */
     public record Setup(
             NodeId self,
@@ -64,7 +67,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             Optional<DataChannels> channels,
             Pacer pacer,
             Consumer<SessionMessage> messages,
-            Optional<RequestMeter> requests) {
+            Optional<RequestMeter> requests,
+            Consumer<LongSupplier> rateLimit) {
         /** Creates a setup that sends content over the messaging network and accepts all ranges. */
         public Setup(
                 NodeId self,
@@ -84,7 +88,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                     Optional.empty(),
                     Pacer.NONE,
                     message -> {},
-                    Optional.empty());
+                    Optional.empty(),
+                    gauge -> {});
         }
 
         /** Returns a copy that sends content over data channels. */
@@ -100,13 +105,25 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                     Optional.of(dataChannels),
                     pacer,
                     messages,
-                    requests);
+                    requests,
+                    rateLimit);
         }
 
         /** Returns a copy that accepts only the ranges that match the predicate. */
         public Setup withOwned(Predicate<KeyspaceRanges> ranges) {
             return new Setup(
-                    self, settings, network, store, isRemote, ranges, subscriber, channels, pacer, messages, requests);
+                    self,
+                    settings,
+                    network,
+                    store,
+                    isRemote,
+                    ranges,
+                    subscriber,
+                    channels,
+                    pacer,
+                    messages,
+                    requests,
+                    rateLimit);
         }
 
         /** Returns a copy with the given pacer. */
@@ -122,13 +139,25 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                     channels,
                     newPacer,
                     messages,
-                    requests);
+                    requests,
+                    rateLimit);
         }
 
         /** Returns a copy that reports the messages of its sessions. */
         public Setup withMessages(Consumer<SessionMessage> observer) {
             return new Setup(
-                    self, settings, network, store, isRemote, owned, subscriber, channels, pacer, observer, requests);
+                    self,
+                    settings,
+                    network,
+                    store,
+                    isRemote,
+                    owned,
+                    subscriber,
+                    channels,
+                    pacer,
+                    observer,
+                    requests,
+                    rateLimit);
         }
 
         /** Returns a copy whose policy sees the node's client requests. */
@@ -144,7 +173,25 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                     channels,
                     pacer,
                     messages,
-                    Optional.of(meter));
+                    Optional.of(meter),
+                    rateLimit);
+        }
+
+        /** Returns a copy that exposes the node's current rate limit. */
+        public Setup withRateLimit(Consumer<LongSupplier> observer) {
+            return new Setup(
+                    self,
+                    settings,
+                    network,
+                    store,
+                    isRemote,
+                    owned,
+                    subscriber,
+                    channels,
+                    pacer,
+                    messages,
+                    requests,
+                    observer);
         }
     }
 
@@ -201,6 +248,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         this.throttles = limits.throttles();
         this.policy =
                 new NodePolicy(limits, setup.requests().orElseGet(() -> new RequestMeter(RequestListener.NONE, clock)));
+        setup.rateLimit().accept(policy::rateLimit);
         this.contentFactory = newTransport(setup, limits);
         setup.network()
                 .attach(

@@ -8,7 +8,6 @@ import io.ringsim.probe.Probe;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.StreamStore.Release;
 import io.ringsim.storage.StreamableFile;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,9 +24,8 @@ import java.util.TreeMap;
 final class TransferTask {
     sealed interface Command permits Begin, Acknowledge, SendAgain {}
 
-    enum Begin implements Command {
-        INSTANCE
-    }
+    /** Starts sending the files, which are in the order of their sequence numbers. */
+    record Begin(List<StreamableFile> files) implements Command {}
 
     /** Signals that the peer has acknowledged a file as durable. */
     record Acknowledge(int sequence) implements Command {}
@@ -59,42 +57,37 @@ final class TransferTask {
     /**
      * Creates the task, which starts sending when it receives Begin.
      *
-     * @param files the files, in sequence number order
      * @param oneByOne whether to send each file only after the previous file is acknowledged
      * @param selectionId the id under which the store holds references to the SSTables
      */
     static Behavior<Command> create(
             TableId table,
-            List<StreamableFile> files,
             boolean oneByOne,
             FileQueue queue,
             ActorRef<LocalStore.Command> store,
             String selectionId,
             ActorRef<? super StreamSession.Command> session) {
-        var filesBySequence = new TreeMap<Integer, StreamableFile>();
-        for (var file : files) {
-            filesBySequence.put(filesBySequence.size(), file);
-        }
-        return new TransferTask(table, oneByOne, queue, store, selectionId, session)
-                .waiting(Collections.unmodifiableSortedMap(filesBySequence));
+        return new TransferTask(table, oneByOne, queue, store, selectionId, session).waiting();
     }
 
     /** Waits for Begin, then starts sending. */
-    private Behavior<Command> waiting(SortedMap<Integer, StreamableFile> files) {
+    private Behavior<Command> waiting() {
         return Behaviors.receive(Command.class)
-                .onMessageEquals(Begin.INSTANCE, () -> onBegin(files))
+                .onMessage(Begin.class, this::onBegin)
                 .onAnyMessage(early -> reportViolation("responded to a file of " + table + " before it was sent"))
                 .build();
     }
 
-    private Behavior<Command> onBegin(SortedMap<Integer, StreamableFile> files) {
+    private Behavior<Command> onBegin(Begin begin) {
+        var files = new TreeMap<Integer, StreamableFile>();
+        begin.files().forEach(file -> files.put(files.size(), file));
         for (var file : files.entrySet()) {
             send(file);
             if (oneByOne) {
                 break;
             }
         }
-        return sending(new TreeMap<>(files));
+        return sending(files);
     }
 
     private void send(Map.Entry<Integer, StreamableFile> file) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.RequestListener;
 import io.ringsim.client.RequestMeter;
 import io.ringsim.data.Bytes;
@@ -224,7 +225,7 @@ final class SessionFixture {
                 new Listening(ID, "n1.example", 7_000, Bytes.utf8("key")),
                 new Complete(ID),
                 new SessionFailed(ID, FailureCause.OTHER, "enough"),
-                new KeepAlive(ID),
+                new KeepAlive(ID, ""),
                 new FilesSelected(List.of(FILE), new TreeMap<>()),
                 new StreamSession.ConnectionLost("reset"),
                 new StreamSession.Cancel("no more"),
@@ -239,6 +240,8 @@ final class SessionFixture {
                 new TableReceived(ITEMS),
                 new StreamSession.RetryDue(new StreamMessage.Retry(ID, ITEMS, 0, 0)),
                 StreamSession.RateDue.INSTANCE,
+                new StreamSession.PolicyAnswered(Behaviors::same),
+                new StreamSession.PolicyOverdue(0),
                 StreamSession.Tick.INSTANCE)) {
             samples.put(sample.getClass(), sample);
         }

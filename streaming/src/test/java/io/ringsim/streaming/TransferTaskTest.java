@@ -18,12 +18,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TransferTaskTest {
+    private static final Begin BEGIN = new Begin(List.of(file("nb-1"), file("nb-2")));
+
     private final List<String> sent = new ArrayList<>();
     private final TestInbox<LocalStore.Command> store = TestInbox.create();
     private final TestInbox<StreamSession.Command> session = TestInbox.create();
     private final BehaviorTestKit<TransferTask.Command> task = BehaviorTestKit.create(TransferTask.create(
             ORDERS,
-            List.of(file("nb-1"), file("nb-2")),
             false,
             (sequence, offset, file) -> sent.add(sequence + " " + file.sstable()),
             store.getRef(),
@@ -38,15 +39,15 @@ class TransferTaskTest {
     void sendsItsFilesInOrderWhenItBegins() {
         assertThat(sent).isEmpty();
 
-        task.run(Begin.INSTANCE);
-        task.run(Begin.INSTANCE);
+        task.run(BEGIN);
+        task.run(BEGIN);
 
         assertThat(sent).containsExactly("0 nb-1", "1 nb-2");
     }
 
     @Test
     void holdsAReferenceUntilItsFileIsAcknowledgedAndEndsWithTheLast() {
-        task.run(Begin.INSTANCE);
+        task.run(BEGIN);
 
         task.run(new Acknowledge(1));
         assertThat(store.getAllReceived()).containsExactly(new Release("selection", ORDERS, "nb-2"));
@@ -64,7 +65,7 @@ class TransferTaskTest {
 
     @Test
     void resendsAFileWithTheSameSequenceNumber() {
-        task.run(Begin.INSTANCE);
+        task.run(BEGIN);
 
         task.run(new SendAgain(1, 0));
 
@@ -75,7 +76,7 @@ class TransferTaskTest {
     @Test
     void aResponseForAFileNotInFlightIsAProtocolViolation() {
         task.run(new Acknowledge(0));
-        task.run(Begin.INSTANCE);
+        task.run(BEGIN);
         task.run(new Acknowledge(0));
         session.getAllReceived();
 

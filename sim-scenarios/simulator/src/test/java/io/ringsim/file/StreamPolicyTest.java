@@ -55,6 +55,8 @@ public class StreamPolicyTest {
         private Duration delay = Duration.ZERO;
         private long rate;
         private long busyRate;
+        private Duration pause = Duration.ZERO;
+        private int rateCalls;
 
         @Override
         public String name() {
@@ -68,6 +70,7 @@ public class StreamPolicyTest {
             delay = options.duration("delay", Duration.ZERO);
             rate = options.get("rate", Long::valueOf, Long.MAX_VALUE);
             busyRate = options.get("busy_rate", Long::valueOf, rate);
+            pause = options.duration("pause", Duration.ZERO);
         }
 
         @Override
@@ -88,6 +91,7 @@ public class StreamPolicyTest {
             return switch (response) {
                 case "restart" -> Response.restart().after(delay);
                 case "resume" -> Response.resume().after(delay);
+                case "never" -> Response.restart().after(Duration.ofSeconds(Long.MAX_VALUE));
                 case "fail" -> Response.fail("once is enough");
                 default -> throw new IllegalStateException("no response");
             };
@@ -95,6 +99,9 @@ public class StreamPolicyTest {
 
         @Override
         public long rate(List<SessionRecord> sessions, Measurements node) {
+            if (rateCalls++ < pause.toSeconds()) {
+                return 0;
+            }
             return node.requests() > 0 && !node.latencyP99().isZero() ? busyRate : rate;
         }
     }
@@ -183,6 +190,33 @@ public class StreamPolicyTest {
     }
 
     @Test
+    void aPauseJustShortOfTheTimeoutOnlyDelaysTheSession() {
+        assertThat(seconds("pause: 595s")).isBetween(595.0, 598.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ringsim | do: stream-ranges, node: n1, target: n2, keyspace: ks
+            ringsim | do: bootstrap, node: n4
+            2.1     | do: bootstrap, node: n4
+            4.1     | do: bootstrap, node: n4
+            """)
+    void aPauseThatOutlastsTheTimeoutFailsTheSessionWithTheNameOfThePolicy(String profile, String step) {
+        var result = run(read(
+                "rate: 0",
+                "profile=" + profile,
+                "model.streaming_socket_timeout=10m",
+                "timeline=[{ at: 1s, " + step + " }]"));
+        var operation = result.operations().getFirst();
+        var session = operation.sessions().getFirst();
+        var reason = "stream policy plug-in 'scripted' has paused the streams of n\\d: no .* for 10m";
+
+        assertThat(operation.reason()).containsPattern(reason);
+        assertThat(result.failedOperation().orElseThrow().toString()).containsPattern(reason);
+        assertThat(session.ended().minus(session.started()).toSeconds()).isBetween(599L, 601L);
+    }
+
+    @Test
     void aRetryWaitsForItsDelay() {
         assertThat(seconds("delay: 40s")).isBetween(40.0, 43.0);
     }
@@ -243,7 +277,8 @@ public class StreamPolicyTest {
     @CsvSource(delimiter = '|', textBlock = """
             order: skip      | on n1 | did not return each of 2 files of ks.t exactly once
             order: repeat    | on n1 | did not return each of 2 files of ks.t exactly once
-            rate: 0          | on n1 | returned a rate of 0 B/s
+            rate: -1         | on n1 | returned a rate of -1 B/s
+            response: never  | on n2 | delayed a retry by 106751991167300d, but the limit is
             rate: 100        | on n1 | returned a rate of 100 B/s, but its sessions would stall
             delay: 6m        | on n2 | delayed a retry by 6m
             response: throws | on n2 | threw java.lang.IllegalStateException: no response at StreamPolicyTest.java

@@ -20,18 +20,20 @@ import java.util.concurrent.TimeUnit;
  * limit.
  *
  * <p>Configure this class as a dispatcher's {@code executor}. {@code max-threads} is the limit, and idle threads end
- * after {@code keep-alive}.
+ * after {@code keep-alive}. With {@code daemonic = on}, the threads do not keep the JVM alive.
  */
 @RealWorld("starts threads for streams that block")
 public final class BlockingStreamExecutor extends ExecutorServiceConfigurator {
     private final int maxThreads;
     private final Duration keepAlive;
+    private final boolean isDaemonic;
 
     /** Called by Akka with the dispatcher's configuration. */
     public BlockingStreamExecutor(Config config, DispatcherPrerequisites prerequisites) {
         super(config, prerequisites);
         this.maxThreads = config.getInt("max-threads");
         this.keepAlive = config.getDuration("keep-alive");
+        this.isDaemonic = config.hasPath("daemonic") && config.getBoolean("daemonic");
     }
 
     @Override
@@ -39,7 +41,11 @@ public final class BlockingStreamExecutor extends ExecutorServiceConfigurator {
         var namedThreads = threads instanceof MonitorableThreadFactory monitorable
                 ? monitorable.withName(monitorable.name() + "-" + id)
                 : threads;
-        return () -> create(maxThreads, keepAlive, namedThreads);
+        return () -> create(maxThreads, keepAlive, task -> {
+            var thread = namedThreads.newThread(task);
+            thread.setDaemon(isDaemonic || thread.isDaemon());
+            return thread;
+        });
     }
 
     static ExecutorService create(int maxThreads, Duration keepAlive, ThreadFactory threads) {
