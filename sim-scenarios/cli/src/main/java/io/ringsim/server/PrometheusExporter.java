@@ -223,6 +223,19 @@ final class PrometheusExporter {
                 .dataPoint(counterPoint(Labels.of("direction", "received"), (double) streams.receivedBytes()))
                 .dataPoint(counterPoint(Labels.of("direction", "sent"), (double) streams.sentBytes()))
                 .build());
+        metricSnapshots.metricSnapshot(CounterSnapshot.builder()
+                .name("ringsim_stream_retries")
+                .help("Damaged files that nodes on this host have requested again")
+                .dataPoint(counterPoint(Labels.EMPTY, (double) streams.retries()))
+                .build());
+        var limits = new TreeMap<NodeId, Double>();
+        streams.rateLimits()
+                .forEach((node, rate) -> limits.put(node, rate == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : rate));
+        addGauges(
+                "stream_rate_limit_bytes_per_second",
+                "The lower of a node's streaming throttle and its policy's rate",
+                "node",
+                limits);
     }
 
     private void addGauge(String name, String help, long value) {

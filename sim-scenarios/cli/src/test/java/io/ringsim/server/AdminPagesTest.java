@@ -51,7 +51,7 @@ class AdminPagesTest {
     @Test
     void readyPrintsEachProblemOnce() {
         var nodes = List.of(drained("n1", "it has another history"), drained("n2", "the disk is slow"));
-        var streams = new HostMetrics.Streams(0, 0, 0, 0, 0, List.of());
+        var streams = HostMetrics.Streams.NONE;
         var metrics = new HostMetrics(new TreeMap<>(), streams, List.of(), new TreeMap<>(), List.of());
         var host = new RingHost.State(RingHost.Phase.RUNNING, nodes, new TreeMap<>(), List.of(), List.of(), metrics);
 

@@ -61,6 +61,9 @@ class PrometheusExporterTest {
                     .isPositive();
             assertThat(whole.value("ringsim_replica_read_timeouts_total{replica=\"host2-1\"}"))
                     .isEqualTo(1);
+            assertThat(whole.value("ringsim_stream_retries_total")).isZero();
+            assertThat(whole.value("ringsim_stream_rate_limit_bytes_per_second{node=\"host1-1\"}"))
+                    .isEqualTo(24 << 20);
             assertThat(whole.types()).containsAllEntriesOf(documented());
             assertThat(documented())
                     .containsKeys(whole.types().keySet().stream()

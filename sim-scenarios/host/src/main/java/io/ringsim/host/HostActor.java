@@ -202,6 +202,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 ClusterLayerSettings.defaults().withRole(settings.role().orElse("")));
         this.links = HostLinks.open(system, settings, layer.hosts());
         this.wiring = new HostWiring(settings, parts, layer, links);
+        StreamLog.logPolicy(context.getLog(), settings.tuning().streaming());
         this.nodes = new HostedNodes(startup.nodes(), supervisor.isPresent());
 
         this.readiness = context.spawn(
@@ -490,6 +491,7 @@ final class HostActor extends AbstractBehavior<Command> {
             damageRepairs.onEnded(progress.request(), ended.outcome());
         } else if (event instanceof Node.Streamed streamed) {
             streams.onEvent(streamed.event());
+            StreamLog.logEvent(getContext().getLog(), streamed.event());
         } else if (event instanceof Node.OperationProgressed progress) {
             damageRepairs.onProgress(progress);
         }

@@ -51,6 +51,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Creates the subsystems of a host's nodes. Thread-safe, because each node calls it from its own actor. */
@@ -60,6 +61,7 @@ final class HostWiring implements Subsystems {
     private final ClusterLayer layer;
     private final HostLinks links;
     private final SortedMap<NodeId, ActorRef<LocalStore.Command>> stores = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, LongSupplier> rateLimits = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, StorageEngine> engines = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Integer> generations = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
@@ -202,6 +204,7 @@ final class HostWiring implements Subsystems {
                         peer -> isRemote(peer, self.location()),
                         watcher)
                 .withRequests(self.requests())
+                .withRateLimit(gauge -> rateLimits.put(self.node(), gauge))
                 .withMessages(message -> sessionWatchers.forEach(sessionWatcher -> sessionWatcher.tell(message)));
         // Only gossip needs to check ownership. With the metadata log, a barrier aligns the views of both ends, and the
         // operation plans again if another change finishes during the session.
@@ -237,9 +240,11 @@ final class HostWiring implements Subsystems {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
         engines.forEach((node, engine) -> metrics.put(
                 node, HostMetrics.Store.of(engine.metrics(), incompleteRanges(node), unrepairedTimes(node))));
+        var limits = new TreeMap<NodeId, Long>();
+        rateLimits.forEach((node, gauge) -> limits.put(node, gauge.getAsLong()));
         return new HostMetrics(
                 metrics,
-                streams,
+                streams.withRateLimits(limits),
                 layer.downNodes(),
                 clients,
                 links.remote().map(HostNetwork::peers).orElseGet(List::of));
@@ -290,6 +295,7 @@ final class HostWiring implements Subsystems {
 
     /** Detaches a stopped node from the network, which notifies its connected peers. */
     void detach(NodeId node) {
+        rateLimits.remove(node);
         network.detach(node);
         stores.remove(node);
         engines.remove(node);

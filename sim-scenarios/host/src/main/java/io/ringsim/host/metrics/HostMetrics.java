@@ -99,12 +99,31 @@ public record HostMetrics(
      * The streaming metrics of the host's nodes, as totals since the host started.
      *
      * @param active the number of sessions in progress
+     * @param retries the number of times that a node of this host has asked for a damaged file again
      * @param transfers the transfers of the running plans
+     * @param rateLimits the current limit of each node on all outgoing files in bytes per second: the lower of its throttle
+     *     and the rate of its policy, or {@link Long#MAX_VALUE} if there is none
      */
     public record Streams(
-            int active, long completed, long failed, long receivedBytes, long sentBytes, List<Netstats> transfers) {
+            int active,
+            long completed,
+            long failed,
+            long receivedBytes,
+            long sentBytes,
+            long retries,
+            List<Netstats> transfers,
+            SortedMap<NodeId, Long> rateLimits) {
+        /** The metrics of a host that has not streamed. */
+        public static final Streams NONE = new Streams(0, 0, 0, 0, 0, 0, List.of(), new TreeMap<>());
+
         public Streams {
             transfers = List.copyOf(transfers);
+            rateLimits = Collections.unmodifiableSortedMap(new TreeMap<>(rateLimits));
+        }
+
+        /** Returns a copy with the given rate limits. */
+        public Streams withRateLimits(SortedMap<NodeId, Long> limits) {
+            return new Streams(active, completed, failed, receivedBytes, sentBytes, retries, transfers, limits);
         }
     }
 

@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Keeps the latest records of the running streams of a host's nodes, and the totals of all earlier records. */
 public final class HostStreams {
     /** The sessions of the plans that still have an open session on the same node. */
     private final Map<SessionRecord.Id, SessionRecord> sessions = new LinkedHashMap<>();
 
-    private HostMetrics.Streams earlier = new HostMetrics.Streams(0, 0, 0, 0, 0, List.of());
+    private HostMetrics.Streams earlier = HostMetrics.Streams.NONE;
 
     /** Updates the record of the event's session. A plan is added to the totals when its last session ends. */
     public void onEvent(RangeStreamer.Event event) {
@@ -58,14 +59,15 @@ public final class HostStreams {
                 earlier.completed() + completed,
                 earlier.failed() + more.size() - completed - active,
                 earlier.receivedBytes()
-                        + more.stream()
-                                .mapToLong(session -> session.received().bytes())
-                                .sum(),
-                earlier.sentBytes()
-                        + more.stream()
-                                .mapToLong(session -> session.sent().bytes())
-                                .sum(),
-                transfers);
+                        + sum(more, session -> session.received().bytes()),
+                earlier.sentBytes() + sum(more, session -> session.sent().bytes()),
+                earlier.retries() + sum(more, session -> session.received().retries()),
+                transfers,
+                earlier.rateLimits());
+    }
+
+    private static long sum(List<SessionRecord> sessions, ToLongFunction<SessionRecord> value) {
+        return sessions.stream().mapToLong(value).sum();
     }
 
     /** Returns the running streams in the format of {@code nodetool netstats}. */
