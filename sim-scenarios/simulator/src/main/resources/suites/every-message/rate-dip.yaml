@@ -11,8 +11,8 @@ keyspaces:
 model: { ring_delay: 2s, streaming_socket_timeout: 1m, stream_throughput_outbound: 256KiB/s }
 timeline:
   - { name: join-while-the-throttle-dips, at: 1s, do: bootstrap, node: n2, tokens: [0], retry: 10s }
-  - { at: 1500ms, do: set, node: n1, stream_throughput_outbound: 2KiB/s } # a chunk takes 32s at this rate
-  - { at: 2500ms, do: set, node: n1, stream_throughput_outbound: 256KiB/s }
+  - { at: 1400ms, do: set, node: n1, stream_throughput_outbound: 1KiB/s } # more than half of a chunk is left, which takes over 30s at this rate
+  - { at: 2400ms, do: set, node: n1, stream_throughput_outbound: 256KiB/s }
 expect:
   - { operation: join-while-the-throttle-dips, outcome: completed, within: 15s } # for one attempt, with a delay of 5s
 limits: { virtual: 2h, events: 5M }
