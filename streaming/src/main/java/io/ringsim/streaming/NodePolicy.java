@@ -34,6 +34,9 @@ final class NodePolicy {
     private @Nullable StreamPolicy plugin;
     private Duration nextRateAt = Duration.ZERO;
 
+    /** The last time at which the node had no sending session, or a rate at which none would stall. */
+    private Duration slowSince = Duration.ZERO;
+
     NodePolicy(StreamLimits limits, RequestMeter requests) {
         this.limits = limits;
         this.settings = limits.settings();
@@ -93,20 +96,31 @@ final class NodePolicy {
      */
     Duration maybeUpdateRate(SessionRecorder caller) {
         senders.removeIf(sender -> !isSending(sender.record()));
-        senders.add(caller);
         var node = measure();
+        if (senders.isEmpty()) {
+            slowSince = node.now();
+        }
+        senders.add(caller);
         if (node.now().compareTo(nextRateAt) >= 0) {
             var sessions = senders.stream().map(SessionRecorder::record).toList();
             long rate = policy().rate(sessions, node);
-            long minRate = Math.min(node.throttle(), minRate(sessions));
-            if (rate != 0 && rate < minRate) {
-                throw broken("returned a rate of " + rate + " B/s, but its sessions would stall below "
-                        + Units.formatRate(minRate) + "; 0 pauses them");
-            }
+            checkRate(rate, Math.min(node.throttle(), minRate(sessions)), node.now());
             limits.throttles().setPolicyRate(rate);
             nextRateAt = node.now().plus(RATE_INTERVAL);
         }
         return nextRateAt.minus(node.now());
+    }
+
+    /** Accepts any rate for a while. A lasting low one would time the sessions out without naming the policy. */
+    private void checkRate(long rate, long minRate, Duration now) {
+        if (rate < 0) {
+            throw broken("returned a rate of " + rate + " B/s; 0 pauses the streams");
+        } else if (rate >= minRate) {
+            slowSince = now;
+        } else if (rate > 0 && now.minus(slowSince).compareTo(maxWait()) > 0) {
+            throw broken("returned a rate of " + rate + " B/s, but its sessions would stall: it has stayed below "
+                    + Units.formatRate(minRate) + " for " + Amounts.duration(maxWait()));
+        }
     }
 
     /** Returns whether the policy has paused the node's streams. */

@@ -48,8 +48,8 @@ public interface StreamPolicy extends Plugin {
      *
      * @param sessions an unmodifiable list of the open sessions that send files; never empty
      * @return bytes per second; {@link Long#MAX_VALUE} (the default) for no further limit; or 0 for a pause, which fails the
-     *     sessions if it lasts for {@code streaming_socket_timeout}. Unless it reaches {@link Measurements#throttle}, a
-     *     positive rate must let each session send its largest chunk, or all of its files, in half of that timeout
+     *     sessions if it lasts for {@code streaming_socket_timeout}. A rate below {@link Measurements#throttle} at
+     *     which a session cannot send its largest chunk in half of that timeout may last for half of that timeout
      */
     default long rate(List<SessionRecord> sessions, Measurements node) {
         return Long.MAX_VALUE;

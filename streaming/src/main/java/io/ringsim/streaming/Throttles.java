@@ -23,6 +23,9 @@ final class Throttles {
      */
     private static final long CHANNEL_WAIT_MAX_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /** A longer wait takes several timers, because Akka's scheduler rejects a delay of many months. */
+    private static final long TIMER_MAX_NANOS = Duration.ofDays(1).toNanos();
+
     private static final int STALL_FACTOR = 10;
 
     /** Content that waits for its position in each of its throttles. */
@@ -50,7 +53,7 @@ final class Throttles {
                     waiting.remove(this);
                     allowed.complete(null);
                 } else if (wait != INFINITE) {
-                    timer = scheduler.apply(Duration.ofNanos(wait), this::update);
+                    timer = scheduler.apply(Duration.ofNanos(Math.min(wait, TIMER_MAX_NANOS)), this::update);
                 }
             }
         }
@@ -86,17 +89,13 @@ final class Throttles {
         }
     }
 
-    synchronized long policyRate() {
-        return policyRate;
-    }
-
     /** Returns how often the policy has cut the rate to less than a tenth. */
     synchronized long stalls() {
         return stalls;
     }
 
-    boolean isPaused() {
-        return policyRate() == 0;
+    synchronized boolean isPaused() {
+        return policyRate == 0;
     }
 
     /** Returns the lowest rate that now applies to a peer: 0 in a pause, or {@link Long#MAX_VALUE} if there is no limit. */

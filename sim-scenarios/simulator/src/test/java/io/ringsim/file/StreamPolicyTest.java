@@ -56,6 +56,7 @@ public class StreamPolicyTest {
         private long rate;
         private long busyRate;
         private Duration pause = Duration.ZERO;
+        private long pauseRate;
         private int rateCalls;
 
         @Override
@@ -71,6 +72,7 @@ public class StreamPolicyTest {
             rate = options.get("rate", Long::valueOf, Long.MAX_VALUE);
             busyRate = options.get("busy_rate", Long::valueOf, rate);
             pause = options.duration("pause", Duration.ZERO);
+            pauseRate = options.get("pause_rate", Long::valueOf, 0L);
         }
 
         @Override
@@ -100,7 +102,7 @@ public class StreamPolicyTest {
         @Override
         public long rate(List<SessionRecord> sessions, Measurements node) {
             if (rateCalls++ < pause.toSeconds()) {
-                return 0;
+                return pauseRate;
             }
             return node.requests() > 0 && !node.latencyP99().isZero() ? busyRate : rate;
         }
@@ -187,6 +189,13 @@ public class StreamPolicyTest {
 
         assertThat(session("response: restart", tables, damage).bytesSent())
                 .isGreaterThan(session("response: resume", tables, damage).bytesSent() + 200_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4_096})
+    void aBriefDipToAnyRateOnlyDelaysTheSession(int rate) {
+        assertThat(seconds("pause: 1s, pause_rate: " + rate, "model.streaming_socket_timeout=2m"))
+                .isBetween(1.0, 5.0);
     }
 
     @Test
