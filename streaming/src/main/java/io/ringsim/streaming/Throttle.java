@@ -40,6 +40,9 @@ final class Throttle {
         }
         drain(now);
         boolean isCut = rate < bytesPerSecond;
+        if (!isCut) {
+            capacity.scaleBacklog(now, (double) bytesPerSecond / rate);
+        }
         bytesPerSecond = rate;
         if (isCut && nanosUntil(end, now) > waitMaxNanos) {
             drained = end;

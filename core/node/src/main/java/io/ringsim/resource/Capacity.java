@@ -103,6 +103,12 @@ public final class Capacity {
         return (long) (nanos * slowdown(now));
     }
 
+    /** Multiplies the backlog of other work, because the resource has changed its speed. */
+    public void scaleBacklog(long now, double factor) {
+        advance(now);
+        backlogNanos *= factor;
+    }
+
     /** Requests new rates for the paced transfers within the given delay. */
     public void requestReallocation(long delay) {
         onChange.accept(delay);
