@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.ServiceConfigurationError;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -89,13 +90,21 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
 
     /** Creates an instance behind a proxy that turns its exceptions and null results into {@link PluginException}s, and watches its calls. */
     private T newGuardedInstance() {
-        var target = PluginWatchdog.call(this, plugin.type(), plugin.factory());
+        var target = PluginWatchdog.call(this, plugin.type(), this::newInstance);
         var type = kind.type();
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
                 (proxy, method, arguments) ->
                         PluginWatchdog.call(this, plugin.type(), () -> invoke(target, method, arguments))));
+    }
+
+    private Plugin newInstance() {
+        try {
+            return plugin.factory().get();
+        } catch (ServiceConfigurationError failure) {
+            throw PluginException.thrownBy(toString(), plugin.type(), failure);
+        }
     }
 
     @SuppressWarnings("PMD.PreserveStackTrace") // unwraps the InvocationTargetException and keeps its cause

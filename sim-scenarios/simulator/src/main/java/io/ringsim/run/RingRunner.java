@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
@@ -54,7 +55,7 @@ public final class RingRunner implements ScenarioRunner {
     @RealWorld("the calling thread only waits for the simulation")
     private RunResult runWatched(Scenario scenario, long seed, RunListener listener) {
         var result = new CompletableFuture<RunResult>();
-        Thread.ofPlatform().name("ringsim-run").daemon().start(() -> {
+        var runner = Thread.ofPlatform().name("ringsim-run").daemon().start(() -> {
             try (var watchdog = PluginWatchdog.start(hang -> result.complete(resultOfHang(scenario, seed, hang)))) {
                 result.complete(
                         runUntimed(scenario, seed, detachedWhenDone(listener, result), watchdog::reportOpenCall));
@@ -62,6 +63,7 @@ public final class RingRunner implements ScenarioRunner {
                 result.completeExceptionally(new CompletionException(thrown));
             }
         });
+        forwardInterrupt(result, runner);
         try {
             return result.join();
         } catch (CompletionException wrapped) {
@@ -69,6 +71,19 @@ public final class RingRunner implements ScenarioRunner {
                 throw error;
             }
             throw wrapped.getCause() instanceof RuntimeException thrown ? thrown : wrapped;
+        }
+    }
+
+    /** Waits until a run has ended, or passes an interrupt on to its thread, as a test's timeout sends one. */
+    @RealWorld("the calling thread only waits for the simulation")
+    private static void forwardInterrupt(Future<RunResult> result, Thread runner) {
+        try {
+            result.get();
+        } catch (InterruptedException _) {
+            runner.interrupt();
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException _) {
+            // The caller rethrows its cause.
         }
     }
 
