@@ -1,10 +1,8 @@
 package io.ringsim.plugin;
 
-import io.ringsim.runtime.RealWorld;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * thread starts later. Java cannot stop a thread, so the handler must give up the thread. The
  * watchdog counts polls rather than elapsed time, so that a suspended machine is not mistaken for a hang.
  */
-@RealWorld("a plug-in takes no virtual time, so only the real clock can detect that it hangs")
 @API(status = API.Status.INTERNAL)
 public final class PluginWatchdog implements AutoCloseable {
     /** The system property with which tests shorten the timeout, in seconds. */
@@ -25,6 +22,10 @@ public final class PluginWatchdog implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 25;
 
     private static final int POLLS_PER_SECOND = 4;
+
+    /** The real time between two calls of {@link #poll}. */
+    public static final Duration POLL_INTERVAL = Duration.ofSeconds(1).dividedBy(POLLS_PER_SECOND);
+
     private static final InheritableThreadLocal<@Nullable PluginWatchdog> CURRENT = new InheritableThreadLocal<>();
 
     /** A call in progress. */
@@ -53,27 +54,26 @@ public final class PluginWatchdog implements AutoCloseable {
     }
 
     /**
-     * Watches the calling thread until {@link #close}, instead of the watchdog that it had before.
+     * Watches the calling thread until {@link #close}, instead of the watchdog that it had before. Another thread must
+     * {@link #poll} the result.
      *
      * @param onHang receives the hang, on any thread
      */
     public static PluginWatchdog start(Consumer<PluginException> onHang) {
         var watchdog = new PluginWatchdog(onHang);
-        Thread.ofPlatform().name("ringsim-plugin-watchdog").daemon().start(watchdog::watch);
         CURRENT.set(watchdog);
         return watchdog;
     }
 
-    private void watch() {
-        while (!isClosed) {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos() / POLLS_PER_SECOND);
-            for (var entry : calls.entrySet()) {
-                if (++entry.getValue().polls > timeoutSeconds * POLLS_PER_SECOND) {
-                    report(entry, timeoutSeconds + "s of real time");
-                    return;
-                }
+    /** Reports a call that has lasted too long. Returns false after that, or if the watchdog is closed. */
+    public boolean poll() {
+        for (var entry : calls.entrySet()) {
+            if (!isClosed && ++entry.getValue().polls > timeoutSeconds * POLLS_PER_SECOND) {
+                report(entry, timeoutSeconds + "s of real time");
+                return false;
             }
         }
+        return !isClosed;
     }
 
     /**

@@ -34,7 +34,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.file.PluginJars;
 import io.ringsim.input.BadInputException;
-import io.ringsim.plugin.PluginWatchdog;
+import io.ringsim.run.WatchdogThread;
 import java.io.PrintWriter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -290,7 +290,7 @@ public final class Commands {
         // scenario.
         var command = parsed.asCommandLineList().getLast().getCommandSpec().userObject();
         boolean isWatched = !jars.isEmpty() && !(command instanceof NodeCommand || command instanceof UpCommand);
-        try (var _ = isWatched ? PluginWatchdog.start(hang -> FatalErrors.haltAfter(hang, shell)) : null) {
+        try (var _ = isWatched ? WatchdogThread.watch(hang -> FatalErrors.haltAfter(hang, shell)) : null) {
             UndecodedInput.reject(parsed.expandedArgs()); // picocli decodes an @file as leniently as the JVM
             return PluginJars.run(jars, () -> new CommandLine.RunLast().execute(parsed));
         } catch (BadInputException badInput) {

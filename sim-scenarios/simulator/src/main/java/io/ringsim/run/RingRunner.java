@@ -5,7 +5,6 @@ import io.ringsim.history.RunResult;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.PluginException;
-import io.ringsim.plugin.PluginWatchdog;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Violation;
@@ -56,7 +55,7 @@ public final class RingRunner implements ScenarioRunner {
     private RunResult runWatched(Scenario scenario, long seed, RunListener listener) {
         var result = new CompletableFuture<RunResult>();
         var runner = Thread.ofPlatform().name("ringsim-run").daemon().start(() -> {
-            try (var watchdog = PluginWatchdog.start(hang -> result.complete(resultOfHang(scenario, seed, hang)))) {
+            try (var watchdog = WatchdogThread.watch(hang -> result.complete(resultOfHang(scenario, seed, hang)))) {
                 result.complete(
                         runUntimed(scenario, seed, detachedWhenDone(listener, result), watchdog::reportOpenCall));
             } catch (RuntimeException | Error thrown) {
