@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * {@link PluginException} if the policy throws or breaks a rule. Only the {@link PolicyThread} may call a plug-in; the other
  * methods are thread-safe, and never wait for it.
  */
-final class NodePolicy {
+final class NodePolicy implements RateGauge {
     private static final int RETRIES_MAX = 1_000;
     private static final Duration RATE_INTERVAL = Duration.ofSeconds(1);
 
@@ -128,8 +128,13 @@ final class NodePolicy {
         return limits.throttles().isPaused();
     }
 
-    /** Returns the limit on all outgoing files in bytes per second, or {@link Long#MAX_VALUE} if there is none. */
-    long rateLimit() {
+    @Override
+    public Duration timeBelowThrottle() {
+        return Duration.ofNanos(limits.throttles().nanosBelowThrottle());
+    }
+
+    @Override
+    public long rateLimit() {
         boolean isSending = senders.stream().anyMatch(sender -> isSending(sender.record()));
         return isSending ? limits.throttles().lowestRate(/* toOtherDatacenter= */ false) : throttle();
     }

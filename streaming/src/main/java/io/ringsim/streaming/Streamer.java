@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -53,8 +52,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      * @param pacer paces the chunks of size-only tables, which use the messaging network even if there are data channels
      * @param messages receives the messages and outcomes of all sessions, on the thread that sends or receives them; must not block
      * @param requests the node's client requests, for its {@link StreamPolicy}; if empty, the policy sees none
-     * @param rateLimit receives, when the streamer starts, a thread-safe gauge of the node's limit on all outgoing files in
-     *     bytes per second: 0 in a pause, and {@link Long#MAX_VALUE} if there is none
+     * @param rateLimit receives, when the streamer starts, the gauge of the node's rate
      */
     public record Setup(
             NodeId self,
@@ -68,7 +66,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             Pacer pacer,
             Consumer<SessionMessage> messages,
             Optional<RequestMeter> requests,
-            Consumer<LongSupplier> rateLimit) {
+            Consumer<RateGauge> rateLimit) {
         /** Creates a setup that sends content over the messaging network and accepts all ranges. */
         public Setup(
                 NodeId self,
@@ -178,7 +176,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
 
         /** Returns a copy that exposes the node's current rate limit. */
-        public Setup withRateLimit(Consumer<LongSupplier> observer) {
+        public Setup withRateLimit(Consumer<RateGauge> observer) {
             return new Setup(
                     self,
                     settings,
@@ -248,7 +246,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         this.throttles = limits.throttles();
         this.policy =
                 new NodePolicy(limits, setup.requests().orElseGet(() -> new RequestMeter(RequestListener.NONE, clock)));
-        setup.rateLimit().accept(policy::rateLimit);
+        setup.rateLimit().accept(policy);
         this.contentFactory = newTransport(setup, limits);
         setup.network()
                 .attach(

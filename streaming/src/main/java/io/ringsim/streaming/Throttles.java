@@ -72,6 +72,11 @@ final class Throttles {
     private Throughput limits;
     private long policyRate = INFINITE;
     private long stalls;
+
+    /** The time until {@link #countedAt} during which the policy's rate was below the outbound throttle. */
+    private long nanosBelowThrottle;
+
+    private long countedAt;
     private boolean servesDataChannels;
 
     Throttles(StreamingSettings settings, Clock clock) {
@@ -83,10 +88,24 @@ final class Throttles {
     /** Sets the rate of the policy in bytes per second: 0 for a pause, or {@link Long#MAX_VALUE} for no limit. */
     synchronized void setPolicyRate(long rate) {
         if (rate != policyRate) {
+            countTime();
             stalls += rate < lowestRate(/* toOtherDatacenter= */ false) / STALL_FACTOR ? 1 : 0;
             policyRate = rate;
             applyRates(INFINITE);
         }
+    }
+
+    synchronized long nanosBelowThrottle() {
+        countTime();
+        return nanosBelowThrottle;
+    }
+
+    private void countTime() {
+        long now = clock.nanos();
+        if (policyRate < (limits.outbound() == 0 ? INFINITE : limits.outbound())) {
+            nanosBelowThrottle += now - countedAt;
+        }
+        countedAt = now;
     }
 
     /** Returns how often the policy has cut the rate to less than a tenth. */
@@ -108,6 +127,7 @@ final class Throttles {
     }
 
     synchronized void setLimits(Throughput throughput) {
+        countTime();
         limits = throughput;
         applyRates(servesDataChannels ? CHANNEL_WAIT_MAX_NANOS : INFINITE);
     }

@@ -204,7 +204,7 @@ final class HostWiring implements Subsystems {
                         peer -> isRemote(peer, self.location()),
                         watcher)
                 .withRequests(self.requests())
-                .withRateLimit(gauge -> rateLimits.put(self.node(), gauge))
+                .withRateLimit(gauge -> rateLimits.put(self.node(), gauge::rateLimit))
                 .withMessages(message -> sessionWatchers.forEach(sessionWatcher -> sessionWatcher.tell(message)));
         // Only gossip needs to check ownership. With the metadata log, a barrier aligns the views of both ends, and the
         // operation plans again if another change finishes during the session.

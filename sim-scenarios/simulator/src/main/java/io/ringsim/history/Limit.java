@@ -46,7 +46,9 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         NETWORK_IN("network interface of %s, receiving", "", "", "network.bandwidth"),
         DISK_READ("disk of %s, reading", "", "", "disk.read"),
         DISK_WRITE("disk of %s, writing", "", "", "disk.write"),
-        LATENCY("round trips and losses of the link to %s", "", "", "network.latency", "network.inter_dc_latency"),
+        LATENCY(
+                "round trips and losses of the link to %s",
+                "raise", "model.stream_window", "network.latency", "network.inter_dc_latency"),
         BUSY_DISK("saturated disk of %s", "", "", "disk.read", "disk.write", "disk.iops"),
         BUSY_CPU("saturated CPU of %s", "", "", "cpu.cores"),
         BUSY_NETWORK("saturated network interface of %s", "", "", "network.bandwidth"),
@@ -62,6 +64,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         FIXED_DELAY("fixed wait of the protocol", "", ""),
         DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),
         STALL("stalled by a fault at %s", "", ""),
+        POLICY("rate of the stream policy of %s", "change", "model.stream_policy"),
         FAILED_SESSION("stalled stream with %s, until its session failed", "", ""),
         NEXT_ATTEMPT("wait for the next attempt", "", ""),
         COORDINATION("waiting for other nodes or the disk", "", "");

@@ -273,7 +273,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         return Period.intersect(Period.union(periods), List.of(whole));
     }
 
-    /** Divides the streaming time of an operation between a stall by faults and the resources that limited the rest. */
+    /** Divides the streaming time of an operation between a stall by faults, a stream policy and the resources that limited the rest. */
     private List<Limit> streamingLimits(List<StreamFlow> operationFlows, Duration streamingTime, Duration duration) {
         var longestFlow = Collections.max(
                 operationFlows, Comparator.comparing(flow -> flow.period().length()));
@@ -283,7 +283,10 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         var limits = new ArrayList<Limit>();
         var stall = longestFlow.findStall(competingFlows, faults.all());
         stall.ifPresent(limits::add);
-        var stallTime = stall.map(Limit::time).orElse(Duration.ZERO);
+        longestFlow
+                .findPolicyDelay(competingFlows, stall.map(Limit::time).orElse(Duration.ZERO))
+                .ifPresent(limits::add);
+        var stallTime = limits.stream().map(Limit::time).reduce(Duration.ZERO, Duration::plus);
 
         var flowLimits = longestFlow.findLimits(competingFlows, stallTime);
         // A limiting resource is reported even for a short stream, because it would also limit a larger one. The

@@ -42,6 +42,9 @@ final class StreamFlow {
     /** Resources that were in use for at least this fraction of the time of the busiest count as equally busy. */
     private static final double TIE_RATIO = 0.9;
 
+    /** A stream policy has limited a flow only if it has added at least this share of the flow's duration. */
+    private static final double MIN_POLICY_SHARE = 0.05;
+
     private static final Set<Impact> STALLING_IMPACTS = EnumSet.of(
             Impact.PAUSED,
             Impact.DISK,
@@ -65,6 +68,11 @@ final class StreamFlow {
     private Duration chargedAt;
     private long unchargedBytes;
     private Duration lastArrival;
+
+    /** The time that the sender's policy had kept its rate below the throttle at the start, and at the last charge. */
+    private final Duration policyTimeAtStart;
+
+    private Duration policyTime;
 
     /** Whether the current file is streamed as an entire SSTable, and not in sections. */
     private boolean isEntire;
@@ -91,6 +99,8 @@ final class StreamFlow {
         this.started = ring.now();
         this.chargedAt = started;
         this.lastArrival = started;
+        this.policyTimeAtStart = ring.probes().timeBelowThrottle(sender.id());
+        this.policyTime = policyTimeAtStart;
     }
 
     Period period() {
@@ -171,6 +181,7 @@ final class StreamFlow {
             times.chargeUtilization(new Period(chargedAt, until).seconds());
             unchargedBytes = 0;
             chargedAt = until;
+            policyTime = ring.probes().timeBelowThrottle(sender.id());
         }
     }
 
@@ -184,9 +195,7 @@ final class StreamFlow {
                 stallingFaults.stream().map(StreamFlow::withBackoff).toList());
         var faultTime = Period.totalLength(Period.intersect(faultPeriods, List.of(period())));
 
-        double busiestSeconds = Collections.max(secondsByLimit(competingFlows).values());
-        var unexplainedTime = period().length().minusNanos((long) (NANOS_PER_SECOND * busiestSeconds));
-        var stallTime = Collections.min(List.of(unexplainedTime, faultTime));
+        var stallTime = Collections.min(List.of(idleTime(competingFlows), faultTime));
         if (stallTime.toSeconds() <= 0) {
             return Optional.empty();
         }
@@ -194,6 +203,25 @@ final class StreamFlow {
         return stallingFaults.stream()
                 .max(Comparator.comparing(fault -> fault.endedAt().minus(fault.startedAt())))
                 .map(longestFault -> stallBy(longestFault).withTime(stallTime));
+    }
+
+    /**
+     * Returns the time that the sender's stream policy has added to this flow, or empty if that is insignificant.
+     *
+     * @param stallTime the part of the idle time that faults explain
+     */
+    Optional<Limit> findPolicyDelay(Collection<StreamFlow> competingFlows, Duration stallTime) {
+        var delay = Collections.min(
+                List.of(idleTime(competingFlows).minus(stallTime), policyTime.minus(policyTimeAtStart)));
+        return delay.toNanos() > MIN_POLICY_SHARE * period().length().toNanos()
+                ? Optional.of(Limit.of(Kind.POLICY, sender.id()).withTime(delay))
+                : Optional.empty();
+    }
+
+    /** Returns the part of the flow's duration in which its busiest resource was idle. */
+    private Duration idleTime(Collection<StreamFlow> competingFlows) {
+        double busiestSeconds = Collections.max(secondsByLimit(competingFlows).values());
+        return period().length().minusNanos((long) (NANOS_PER_SECOND * busiestSeconds));
     }
 
     private Limit stallBy(FaultHistory.Period fault) {
@@ -232,7 +260,7 @@ final class StreamFlow {
      * Returns the resources that have limited this flow: one, or several that were about equally busy.
      *
      * @param competingFlows the flows that may have shared resources with this one, including this one
-     * @param stallTime the time in which the flow waited for a fault to end
+     * @param stallTime the time in which the flow waited for a fault to end, or for its policy
      */
     List<Limit> findLimits(Collection<StreamFlow> competingFlows, Duration stallTime) {
         var seconds = secondsByLimit(competingFlows);

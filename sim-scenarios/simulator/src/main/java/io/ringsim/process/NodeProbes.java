@@ -13,6 +13,7 @@ import io.ringsim.runtime.Probes;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.streaming.RateGauge;
 import io.ringsim.streaming.SessionMessage;
 import io.ringsim.streaming.SessionRecorder;
 import io.ringsim.streaming.SessionStep;
@@ -39,6 +40,7 @@ public final class NodeProbes {
 
     private final RunningRing ring;
     private final SortedMap<NodeId, ResourceHolders> holders = new TreeMap<>();
+    private final SortedMap<NodeId, RateGauge> rateGauges = new TreeMap<>();
 
     /** The state of each node whose process has loaded it. */
     private final SortedMap<NodeId, Supplier<Node.State>> states = new TreeMap<>();
@@ -76,7 +78,8 @@ public final class NodeProbes {
 
     ActorRef<RangeStreamer.Command> spawnStreamer(ActorContext<?> node, Streamer.Setup setup) {
         Consumer<SessionMessage> onMessage = message -> messageObservers.forEach(observer -> observer.accept(message));
-        var observedSetup = setup.withMessages(setup.messages().andThen(onMessage));
+        var observedSetup = setup.withMessages(setup.messages().andThen(onMessage))
+                .withRateLimit(setup.rateLimit().andThen(gauge -> rateGauges.put(setup.self(), gauge)));
         var streamer = node.spawn(Streamer.create(observedSetup, this::onStep), "streamer");
         holders.put(setup.self(), new ResourceHolders(setup.store(), streamer));
         return streamer;
@@ -87,7 +90,14 @@ public final class NodeProbes {
         sessionObservers.forEach(observer -> observer.accept(step));
     }
 
+    /** Returns the {@link RateGauge#timeBelowThrottle} of a node, or zero if it is not running. */
+    public Duration timeBelowThrottle(NodeId node) {
+        var gauge = rateGauges.get(node);
+        return gauge == null ? Duration.ZERO : gauge.timeBelowThrottle();
+    }
+
     void onNodeStopped(NodeId node) {
+        rateGauges.remove(node);
         holders.remove(node);
         states.remove(node);
     }

@@ -2,6 +2,7 @@ package io.ringsim.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.history.Limit;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
@@ -196,6 +197,15 @@ public class StreamPolicyTest {
     void aBriefDipToAnyRateOnlyDelaysTheSession(int rate) {
         assertThat(seconds("pause: 1s, pause_rate: " + rate, "model.streaming_socket_timeout=2m"))
                 .isBetween(1.0, 5.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rate: 1048576, 24, 31", "pause: 10s, 9, 11"})
+    void theTimeThatAPolicyAddsIsItsLimit(String options, int min, int max) {
+        var limit = run(read(options)).operations().getFirst().limits().getFirst();
+
+        assertThat(limit.kind()).isEqualTo(Limit.Kind.POLICY);
+        assertThat(limit.time()).isBetween(Duration.ofSeconds(min), Duration.ofSeconds(max));
     }
 
     @Test
