@@ -52,7 +52,7 @@ class InterceptionTest {
             once(ring, "FILE", DROP);
 
             assertThatThrownBy(stream(ring)::await)
-                    .hasMessageContaining("intercept at")
+                    .hasMessageContaining("intercept dropped")
                     .hasMessageContaining("dropped FILE of file 1 of ks.t from n1 to n2");
         }
     }

@@ -427,7 +427,7 @@ class ReportPagesTest {
         var name = file.get(0) + " file " + file.get(1) + ", SSTable " + file.get(2);
         assertThat(name).matches("shop.orders file \\d, SSTable \\d+");
         assertThat(file.get(5)).isEqualTo("2");
-        assertThat(file.get(7)).startsWith("corrupt-file at 1s");
+        assertThat(file.get(7)).startsWith("corrupt-file corrupted");
         assertThat(text("#session-title")).contains(id);
         assertThat(text("header")).contains(id, name);
         assertThat(text("#messages")).contains("Retry: " + name);
