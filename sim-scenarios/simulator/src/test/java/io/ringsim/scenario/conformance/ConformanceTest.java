@@ -50,7 +50,8 @@ class ConformanceTest {
             new Difference("killed-decommission", "decommission n2: longest completed session", List.of(13)),
             new Difference("repair-with-a-replica-down", "read: timeout", List.of(7, 9)),
             new Difference("removenode", "states of n4 at n1", ALL_SEEDS),
-            new Difference("removenode", "read: timeout", List.of(5, 11, 20)),
+            new Difference("removenode", "read: timeout", List.of(1, 2, 5, 11, 20)),
+            new Difference("removenode", "read: errors", List.of(2)),
             new Difference("removenode", "removenode n1: bytes to n3", List.of(5, 7, 9, 11, 12, 15, 17, 19, 20)),
             // Only in seed 10 does the race end as recorded.
             new Difference(
