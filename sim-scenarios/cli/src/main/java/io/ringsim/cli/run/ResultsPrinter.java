@@ -239,7 +239,8 @@ final class ResultsPrinter {
                 .toList();
         int omitted = others.size() - OTHER_VARIANTS_SHOWN;
         var names = others.stream().limit(OTHER_VARIANTS_SHOWN).collect(Collectors.joining(", "));
-        return others.isEmpty() ? "" : " (likewise " + names + (omitted > 0 ? " and " + omitted + " more)" : ")");
+        var more = omitted > 0 ? " and " + omitted + " more" : "";
+        return others.isEmpty() ? "" : " (likewise " + names + more + ")";
     }
 
     void printTable(ResultTable table, String gap) {
