@@ -45,6 +45,12 @@ public final class ErrorChecks {
                 .orElseGet(() -> Violation.ofException(failure));
     }
 
+    /** Returns the violation of a plug-in whose call has not returned. */
+    public static Violation ofHang(PluginException hang) {
+        var message = String.valueOf(hang.getMessage());
+        return Violation.of(ViolationKind.PLUGIN_HUNG, message).withCause(Violation.shapeOf(message));
+    }
+
     private static Violation pluginViolation(PluginException failure) {
         var message = String.valueOf(failure.getMessage());
         var violation = failure.getCause() == null

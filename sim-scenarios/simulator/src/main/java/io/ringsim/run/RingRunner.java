@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.check.ErrorChecks;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.node.Subsystems;
@@ -7,8 +8,6 @@ import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -104,10 +103,10 @@ public final class RingRunner implements ScenarioRunner {
     }
 
     private static RunResult resultOfHang(Scenario scenario, long seed, PluginException hang) {
-        var violation = Violation.of(ViolationKind.PLUGIN_HUNG, String.valueOf(hang.getMessage()));
+        var violation = ErrorChecks.ofHang(hang);
         return RunResult.of(scenario.name(), seed, RunResult.Verdict.FAILED)
                 .withReason(violation.describe(Optional.empty()))
-                .withFailure(Optional.of(violation.withCause(Violation.shapeOf(violation.message()))));
+                .withFailure(Optional.of(violation));
     }
 
     private RunResult runUntimed(Scenario scenario, long seed, RunListener listener, Runnable beforeClose) {

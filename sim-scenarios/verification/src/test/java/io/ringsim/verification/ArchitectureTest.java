@@ -132,7 +132,7 @@ class ArchitectureTest {
                 .isNotEmpty()
                 .allMatch(
                         name -> name.matches(
-                                "observe.*|decode|obeysEviction|usesDataChannels|delaysIfClear|serializes|transferCosts|failure|requestRate|initial|shapeOf|forecast|orUnlimited"));
+                                "observe.*|decode|obeysEviction|usesDataChannels|delaysIfClear|serializes|transferCosts|failure|requestRate|initial|shapeOf|forecast|orUnlimited|timeBelowThrottle"));
     }
 
     @Test
@@ -332,6 +332,7 @@ class ArchitectureTest {
         gossip.cassandra: GossipMessage$Echo GossipMessage$EchoReply
         gossip.simulated: ClusterMessage$Heartbeat ClusterMessage$HeartbeatReply
         node: Membership$EndpointRemoved
+        host: RangeStreamer$Progress
         node.log: Membership$GenerationRaised
         operation: RangeStreamer$Prepared RangeStreamer$Progress
         run: Node$Diverged Node$Streamed Node$StreamedForPeer
