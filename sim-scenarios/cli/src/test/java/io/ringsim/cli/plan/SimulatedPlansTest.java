@@ -379,7 +379,7 @@ class SimulatedPlansTest {
 
     @Test
     void theFullestDiskOfAFailedBootstrapCanBeThatOfTheNewNode() {
-        var plan = json(RING.formatted("4.1"), "bootstrap --ring - --node n5 --rack r1 --free 1TiB,new=300MiB");
+        var plan = json(RING.formatted("3.11"), "bootstrap --ring - --node n5 --rack r1 --free 1TiB,new=300MiB");
 
         assertThat(plan.get("verdict").asText()).contains("fail");
         assertThat(plan.findValue("fullestDisk").get("node").asText()).isEqualTo("n5");
