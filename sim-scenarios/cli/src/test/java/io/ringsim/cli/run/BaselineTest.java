@@ -212,7 +212,7 @@ class BaselineTest {
         String recipe = RECIPES + "/replace-a-dead-node.yaml";
         run(0, recipe, "base", "--set=keyspaces.shop.tables.orders.row=105B");
 
-        assertThat(run(0, recipe, "edited", "--set=keyspaces.shop.tables.orders.row=120B")
+        assertThat(run(0, recipe, "edited", "--set=keyspaces.shop.tables.orders.row=160B")
                         .out())
                 .contains("disk_used.peak is undecided");
         assertThat(run(1, recipe, "larger", "--set=keyspaces.archive.tables.events.data_per_node=20MiB")
