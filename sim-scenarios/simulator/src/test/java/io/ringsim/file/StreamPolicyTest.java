@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,6 +200,7 @@ public class StreamPolicyTest {
                 .isBetween(1.0, 5.0);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"rate: 1048576, 24, 31", "pause: 10s, 9, 11"})
     void theTimeThatAPolicyAddsIsItsLimit(String options, int min, int max) {

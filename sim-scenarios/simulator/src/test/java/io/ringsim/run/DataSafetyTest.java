@@ -124,6 +124,7 @@ class DataSafetyTest {
         assertThat(lastOperation(run).reason()).contains("keyspace shop would have no replicas");
     }
 
+    @Tag("full")
     @Test
     void aRemovalDoesNotFinishWithoutARemainingReplicaThatItNeeds() throws IOException {
         passing(file("remaining-replica-goes-down"));
