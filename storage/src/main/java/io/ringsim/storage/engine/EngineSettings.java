@@ -60,7 +60,7 @@ public record EngineSettings(
      * The rules for automatic snapshots: Cassandra's {@code auto_snapshot} and {@code auto_snapshot_ttl}. Immutable.
      *
      * @param ttl how long a snapshot is kept; zero disables automatic snapshots (default 3 days)
-     * @param warnBelowBytes the free space below which the client is told how to clear the snapshot (default 0)
+     * @param warnBelowBytes the free space below which a warning to the client says how to clear the snapshot (default 0)
      */
     public record AutoSnapshot(Duration ttl, long warnBelowBytes) {
         static final AutoSnapshot DEFAULT = new AutoSnapshot(Duration.ofDays(3), 0);
