@@ -11,23 +11,29 @@ import org.junit.jupiter.api.Test;
 @Tag("agent")
 @Tag("full")
 class SimulationLeakTest {
-    private static final int COLLECTIONS = 10;
+    private static final int COLLECTIONS = 20;
+    private static final long PAUSE_MILLIS = 200;
 
     @Test
-    void aClosedSimulationsClusterIsGarbageCollected() {
+    void aClosedSimulationsClusterIsGarbageCollected() throws InterruptedException {
         assertThat(isCollected(closed(false))).isTrue();
     }
 
     @Test
-    void aRestartedHostsPreviousSystemIsGarbageCollected() {
+    void aRestartedHostsPreviousSystemIsGarbageCollected() throws InterruptedException {
         assertThat(isCollected(closed(true))).isTrue();
     }
 
-    private static boolean isCollected(WeakReference<Object> host) {
-        for (int i = 0; i < COLLECTIONS && host.get() != null; i++) {
+    /** The JVM releases an ended thread in the background, for which collections without a pause can leave it no time. */
+    private static boolean isCollected(WeakReference<Object> host) throws InterruptedException {
+        for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
+            if (host.refersTo(null)) {
+                return true;
+            }
+            Thread.sleep(PAUSE_MILLIS);
         }
-        return host.get() == null;
+        return false;
     }
 
     private static WeakReference<Object> closed(boolean startsAgain) {
