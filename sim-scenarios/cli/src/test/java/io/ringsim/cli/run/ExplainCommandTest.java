@@ -132,8 +132,9 @@ class ExplainCommandTest {
                         title -> assertThat(title).contains("replicas").doesNotContain("n1"));
         assertThat(history.get("events"))
                 .filteredOn(event -> event.path("focus").asText().equals("decisive"))
-                .map(event -> event.get("node").asText())
-                .containsExactly("n5");
+                .map(event ->
+                        event.get("node").asText() + " " + event.get("mark").asText())
+                .containsExactly("n4 tombstone_omitted");
         assertThat(history.get("events"))
                 .filteredOn(event -> event.path("mark").asText().equals("tombstone_omitted"))
                 .isNotEmpty()
