@@ -1,13 +1,17 @@
 package io.ringsim.storage;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
-import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.KeptSSTables.Handle;
+import io.ringsim.storage.ReceiveId.Session;
+import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.ContentReceiver;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -23,12 +27,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The files that a store is receiving by streaming. Each is a temporary file until it is sealed, and then an SSTable
  * that is not yet live. A stream, identified by a {@link ReceiveId}, consists of the files that one session receives for
- * one table. All its SSTables become live atomically.
+ * one table. All its SSTables become live atomically. A session that {@linkplain StreamStore.ListKept keeps its files}
+ * receives them among the {@link KeptSSTables}, and the others in the directory of their table.
  *
  * <p>A table can become {@linkplain #isObsolete obsolete} while its files arrive. The stream then continues without an
  * error, and its files are discarded.
@@ -52,21 +61,31 @@ final class IncomingFiles implements Closeable {
         void run() throws IOException;
     }
 
+    private record Sealed(StreamableFile file, SSTableReader sstable) {}
+
     private final StorageEngine engine;
     private final Supplier<NodeRecord> nodeRecord;
+    private final KeptSSTables kept;
 
     /** The open streams, each with the SSTables that it has sealed so far. */
-    private final SortedMap<ReceiveId, List<SSTableReader>> openStreams = new TreeMap<>();
+    private final SortedMap<ReceiveId, List<Sealed>> openStreams = new TreeMap<>();
 
     /** The receivers of the files that are not sealed yet. */
     private final SortedMap<FileId, ContentReceiver> receivers = new TreeMap<>();
+
+    /** The sealed files of earlier sessions that the streams reuse, and have not verified yet. */
+    private final SortedMap<FileId, KeptFiles.Entry<Handle>> unverified = new TreeMap<>();
+
+    /** The reused files that are not sealed yet, as their earlier sessions have described them. */
+    private final SortedMap<FileId, KeptFile> continued = new TreeMap<>();
 
     /** The bytes that each accepted stream has announced, less those of its sealed SSTables. */
     private final SortedMap<ReceiveId, Long> unsealedBytes = new TreeMap<>();
 
     private long unsealedTotal;
 
-    IncomingFiles(StorageEngine engine, Supplier<NodeRecord> nodeRecord) {
+    IncomingFiles(StorageEngine engine, Supplier<NodeRecord> nodeRecord, KeptSSTables kept) {
+        this.kept = kept;
         this.nodeRecord = nodeRecord;
         this.engine = engine;
     }
@@ -101,15 +120,41 @@ final class IncomingFiles implements Closeable {
         openStreams.putIfAbsent(id, new ArrayList<>());
     }
 
-    /** Counts the bytes of an open stream as incoming, or rejects the stream if they do not fit. Blocks on the disk. */
+    /** Opens a stream whose first files are kept ones. */
+    synchronized void begin(ReceiveId id, List<FileIdentity> reused) {
+        begin(id);
+        for (int sequence = 0; sequence < reused.size(); sequence++) {
+            var fileId = new FileId(id, sequence);
+            var identity = reused.get(sequence);
+            kept.call(files -> files.take(id.session(), identity)).ifPresent(entry -> reuse(fileId, entry));
+        }
+    }
+
+    private void reuse(FileId fileId, KeptFiles.Entry<Handle> entry) {
+        entry.handle()
+                .unsealed()
+                .ifPresentOrElse(
+                        receiver -> {
+                            receivers.put(fileId, receiver);
+                            continued.put(fileId, entry.kept());
+                        },
+                        () -> unverified.put(fileId, entry));
+    }
+
+    /**
+     * Counts the bytes of an open stream as incoming, or rejects the stream if they do not fit even without the idle kept files.
+     * Blocks on the disk.
+     */
     boolean admit(StreamStore.Begin begin) throws IOException {
-        long partialBytes = partialFiles().stream()
-                .mapToLong(ContentReceiver::receivedBytes)
-                .sum();
+        long partialBytes = partialBytes();
+        kept.deleteGivenUp();
         long freeBytes = engine.freeBytesForStreams();
+        if (kept.call(KeptFiles::idleBytes) > 0 && freeBytes < begin.neededBytes(undelivered(partialBytes))) {
+            kept.evict();
+            freeBytes = engine.freeBytesForStreams();
+        }
         synchronized (this) {
-            boolean isAccepted =
-                    isOpen(begin.id()) && !begin.rejectIfTooLarge(Math.max(0, unsealedTotal - partialBytes), freeBytes);
+            boolean isAccepted = isOpen(begin.id()) && !begin.rejectIfTooLarge(undelivered(partialBytes), freeBytes);
             if (isAccepted) {
                 setUnsealed(begin.id(), begin.stored());
             }
@@ -117,8 +162,20 @@ final class IncomingFiles implements Closeable {
         }
     }
 
-    private synchronized List<ContentReceiver> partialFiles() {
-        return List.copyOf(receivers.values());
+    /** Returns the bytes that the open sessions have delivered of their unsealed files. */
+    private long partialBytes() {
+        List<ContentReceiver> partial;
+        long reusedBytes;
+        synchronized (this) {
+            partial = List.copyOf(receivers.values());
+            reusedBytes =
+                    continued.values().stream().mapToLong(KeptFile::validBytes).sum();
+        }
+        return partial.stream().mapToLong(ContentReceiver::receivedBytes).sum() - reusedBytes;
+    }
+
+    private synchronized long undelivered(long partialBytes) {
+        return Math.max(0, unsealedTotal - partialBytes);
     }
 
     /** The caller must hold the lock. */
@@ -165,7 +222,8 @@ final class IncomingFiles implements Closeable {
 
     private ContentReceiver createReceiver(ReceiveId id) throws IOException {
         maybeCreatePaxosTable(id);
-        return findAvailableTable(id).beginReceiving();
+        var table = findAvailableTable(id);
+        return kept.keepsFilesOf(id.session()) ? kept.beginReceiving(table) : table.beginReceiving();
     }
 
     private void ensureTableAvailable(ReceiveId id) throws IOException {
@@ -226,7 +284,7 @@ final class IncomingFiles implements Closeable {
      * Returns whether the node no longer needs files of this incarnation of a table. That is the case after a truncation
      * and, if streams are configured to survive schema changes, whenever the schema says so, as after a drop.
      */
-    private boolean isObsolete(TableId table) {
+    boolean isObsolete(TableId table) {
         return isTruncated(table) || (engine.streamsSurviveSchemaChanges() && isObsoleteInSchema(table));
     }
 
@@ -266,29 +324,79 @@ final class IncomingFiles implements Closeable {
 
     /** Stops receiving a file. The caller must close the returned receiver, which deletes the partial file. */
     synchronized Optional<ContentReceiver> detachReceiver(ReceiveId id, int sequence) {
+        continued.remove(new FileId(id, sequence));
         return Optional.ofNullable(receivers.remove(new FileId(id, sequence)));
     }
 
-    /** Completes and fsyncs a received SSTable. Fails if the file is incomplete or has keys outside the coverage. */
-    void seal(ReceiveId id, int sequence, Coverage coverage) throws IOException {
-        runOrSkipIfObsolete(id, () -> finish(id, sequence, coverage));
+    /**
+     * Completes and fsyncs a received SSTable, or verifies a reused one. Fails if the file is incomplete or damaged, or has keys
+     * outside its sections.
+     *
+     * @param isCancelled ends a verification
+     */
+    void seal(ReceiveId id, int sequence, StreamableFile file, BooleanSupplier isCancelled) throws IOException {
+        var fileId = new FileId(id, sequence);
+        var reused = findUnverified(fileId);
+        runOrSkipIfObsolete(id, () -> {
+            if (reused.isPresent()) {
+                verify(fileId, reused.get(), isCancelled);
+            } else {
+                finish(fileId, file);
+            }
+        });
+    }
+
+    private synchronized Optional<KeptFiles.Entry<Handle>> findUnverified(FileId fileId) {
+        return Optional.ofNullable(unverified.get(fileId));
+    }
+
+    /** Adds a kept file to its stream, or deletes it and throws if it is damaged. */
+    private void verify(FileId fileId, KeptFiles.Entry<Handle> entry, BooleanSupplier isCancelled) throws IOException {
+        try {
+            var sstable = kept.verify(entry.handle().id(), findAvailableTable(fileId.id()), isCancelled);
+            synchronized (this) {
+                unverified.remove(fileId);
+                requireNonNull(openStreams.get(fileId.id()))
+                        .add(new Sealed(entry.kept().file(), sstable));
+            }
+        } catch (CorruptFileException damaged) {
+            synchronized (this) {
+                unverified.remove(fileId);
+            }
+            kept.giveUp(entry.handle());
+            kept.deleteGivenUp();
+            throw damaged;
+        }
     }
 
     /** Turns a file into a sealed SSTable, or deletes it and throws. */
-    private void finish(ReceiveId id, int sequence, Coverage coverage) throws IOException {
-        var file = detachReceiver(id, sequence)
-                .orElseThrow(() -> new IOException("file " + sequence + " of " + id.table() + " was never received"));
-        try (file) {
-            var sstable = file.finish();
+    private void finish(FileId fileId, StreamableFile file) throws IOException {
+        var id = fileId.id();
+        var name = "file " + fileId.sequence() + " of " + id.table();
+        long reusedBytes = reusedBytesOf(fileId);
+        var receiver =
+                detachReceiver(id, fileId.sequence()).orElseThrow(() -> new IOException(name + " was never received"));
+        try (receiver) {
+            boolean isKept = kept.keepsFilesOf(id.session());
+            var sstable = isKept ? kept.seal(id.session(), file, receiver) : receiver.finish();
             boolean isSynced = Assertion.RECEIVED_FILES_ARE_DURABLE.check(!sstable.isUnsynced(), "in %s", sstable);
-            boolean isValid = isSynced && isWithin(sstable, coverage);
-            if (isValid && addSealed(id, sstable)) {
+            boolean isValid = isSynced && isWithin(sstable, file.sections());
+            if (isValid && addSealed(id, new Sealed(file, sstable), reusedBytes)) {
                 return;
             }
             deleteSSTable(sstable);
-            throw new IOException("file " + sequence + " of " + id.table()
-                    + " has keys outside its declared token ranges, or its stream session has ended");
+            if (isKept) {
+                kept.giveUp(Handle.ofSealed(sstable.id()));
+            }
+            throw new IOException(
+                    name + " has keys outside its declared token ranges, or its stream session has ended");
         }
+    }
+
+    private synchronized long reusedBytesOf(FileId fileId) {
+        return Optional.ofNullable(continued.get(fileId))
+                .map(KeptFile::storedBytes)
+                .orElse(0L);
     }
 
     private static boolean isWithin(SSTableReader sstable, Coverage coverage) throws IOException {
@@ -298,10 +406,10 @@ final class IncomingFiles implements Closeable {
     }
 
     /** Adds an SSTable to its stream. Returns false if the stream is no longer open. */
-    private synchronized boolean addSealed(ReceiveId id, SSTableReader sstable) {
+    private synchronized boolean addSealed(ReceiveId id, Sealed sealed, long reusedBytes) {
         var received = openStreams.get(id);
-        setUnsealed(id, unsealedBytes.getOrDefault(id, 0L) - sstable.onDiskBytes());
-        return received != null && received.add(sstable);
+        setUnsealed(id, unsealedBytes.getOrDefault(id, 0L) - (sealed.sstable().onDiskBytes() - reusedBytes));
+        return received != null && received.add(sealed);
     }
 
     private static void deleteSSTable(SSTableReader sstable) {
@@ -314,12 +422,14 @@ final class IncomingFiles implements Closeable {
      * returns 0 and leaves the SSTables for {@link #abort} to delete.
      *
      * @param incomplete the ranges in which the sender lacks data
+     * @param check receives the files before any of them is live, and may throw
      */
-    int commit(ReceiveId id, List<TokenRange> incomplete) throws IOException {
-        return runOrSkipIfObsolete(id, () -> ingest(id, incomplete), /* fallback= */ 0);
+    int commit(ReceiveId id, List<TokenRange> incomplete, Consumer<List<StreamableFile>> check) throws IOException {
+        return runOrSkipIfObsolete(id, () -> ingest(id, incomplete, check), /* fallback= */ 0);
     }
 
-    private int ingest(ReceiveId id, List<TokenRange> incomplete) throws IOException {
+    private int ingest(ReceiveId id, List<TokenRange> incomplete, Consumer<List<StreamableFile>> check)
+            throws IOException {
         maybeCreatePaxosTable(id);
         var table = findAvailableTable(id);
         if (!incomplete.isEmpty()) {
@@ -332,79 +442,128 @@ final class IncomingFiles implements Closeable {
             checkOpen(id);
             var unsealed = receivers.subMap(new FileId(id, 0), new FileId(id, Integer.MAX_VALUE));
             Assertion.COMMIT_FOLLOWS_LAST_FILE.require(unsealed.isEmpty(), "a file of %s is not sealed", id.table());
-            received = List.copyOf(openStreams.getOrDefault(id, List.of()));
+            var sealed = openStreams.getOrDefault(id, List.of());
+            check.accept(sealed.stream().map(Sealed::file).toList());
+            received = sealed.stream().map(Sealed::sstable).toList();
             openStreams.remove(id);
             setUnsealed(id, 0);
         }
 
-        table.ingest(received);
-        table.observer().onStreamReceived(id.plan(), id.peer());
+        if (kept.keepsFilesOf(id.session())) {
+            kept.commit(id, table, received, incomplete);
+        } else {
+            table.ingest(received);
+        }
+        table.observer().onStreamReceived(id.session().plan(), id.peer());
         table.compactIfDue();
         return received.size();
     }
 
     /** Stops counting the undelivered bytes of a stream session, so that its successor need not wait for {@link #abort}. */
-    synchronized void releaseSpace(String plan, NodeId peer, int session) {
+    synchronized void releaseSpace(Session session) {
         List.copyOf(unsealedBytes.keySet()).stream()
-                .filter(id -> id.belongsTo(plan, peer, session))
+                .filter(id -> id.session().equals(session))
                 .forEach(id -> setUnsealed(id, 0));
     }
 
-    /** Deletes all files of a stream session that are not committed. */
-    void abort(String plan, NodeId peer, int session) throws IOException {
-        var partialFiles = new ArrayList<ContentReceiver>();
-        var discarded = new ArrayList<SSTableReader>();
-        synchronized (this) {
-            for (var id : List.copyOf(openStreams.keySet())) {
-                if (id.belongsTo(plan, peer, session)) {
-                    discarded.addAll(openStreams.getOrDefault(id, List.of()));
-                    openStreams.remove(id);
-                    setUnsealed(id, 0);
-                }
-            }
-            for (var fileId : List.copyOf(receivers.keySet())) {
-                if (!isOpen(fileId.id())) {
-                    var file = receivers.remove(fileId);
-                    if (file != null) {
-                        partialFiles.add(file);
-                    }
-                }
+    /** The uncommitted files of a session, which no stream has any more. */
+    private record Remains(
+            List<Sealed> sealed,
+            List<KeptFiles.Entry<Handle>> unverified,
+            SortedMap<FileId, ContentReceiver> partial) {}
+
+    private synchronized Remains detach(Session session) {
+        var remains = new Remains(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+        for (var id : List.copyOf(openStreams.keySet())) {
+            if (id.session().equals(session)) {
+                remains.sealed().addAll(requireNonNull(openStreams.remove(id)));
+                setUnsealed(id, 0);
             }
         }
-        Probe.FILES_ABANDONED.reachIf(!discarded.isEmpty());
-        discarded.forEach(IncomingFiles::deleteSSTable);
-        for (var file : partialFiles) {
+        Predicate<FileId> isOfSession = fileId -> fileId.id().session().equals(session);
+        unverified.forEach((fileId, entry) -> {
+            if (isOfSession.test(fileId)) {
+                remains.unverified().add(entry);
+            }
+        });
+        remains.partial().putAll(receivers);
+        remains.partial().keySet().removeIf(isOfSession.negate());
+        List.of(unverified, receivers, continued)
+                .forEach(files -> files.keySet().removeIf(isOfSession));
+        return remains;
+    }
+
+    /**
+     * Keeps or deletes all files of a stream session that are not committed. If the session keeps its files, none of its tasks may
+     * be running.
+     */
+    void abort(Session session, List<StreamStore.Unfinished> unfinished) throws IOException {
+        var remains = detach(session);
+        if (kept.keepsFilesOf(session)) {
+            keep(session, remains, unfinished);
+        } else {
+            Probe.FILES_ABANDONED.reachIf(!remains.sealed().isEmpty());
+            remains.sealed().forEach(file -> deleteSSTable(file.sstable()));
+        }
+        for (var file : remains.partial().values()) {
             file.close();
         }
     }
 
-    /** Deletes all uncommitted files. Files that cannot be deleted now are deleted at the next startup. */
+    private void keep(Session session, Remains remains, List<StreamStore.Unfinished> unfinished) {
+        var entries = new ArrayList<>(remains.unverified());
+        for (var sealed : remains.sealed()) {
+            sealed.sstable().release();
+            entries.add(kept.entryOf(
+                    session,
+                    sealed.file(),
+                    sealed.file().bytes(),
+                    Handle.ofSealed(sealed.sstable().id())));
+        }
+        for (var started : unfinished) {
+            var fileId = new FileId(new ReceiveId(session, started.file().table()), started.sequence());
+            Optional.ofNullable(remains.partial().get(fileId))
+                    .flatMap(ContentReceiver::handOver)
+                    .map(receiver -> kept.entryOf(
+                            session,
+                            started.file(),
+                            receiver.receivedBytes(),
+                            new Handle(receiver.id().orElseThrow(), Optional.of(receiver))))
+                    .ifPresent(entries::add);
+        }
+        kept.update(files -> files.end(session, entries));
+        kept.deleteGivenUp();
+    }
+
+    /** Deletes all uncommitted files, except the sealed ones that are kept. The next startup deletes what remains. */
     @Override
     public void close() throws IOException {
-        var partialFiles = new ArrayList<ContentReceiver>();
-        var discarded = new ArrayList<SSTableReader>();
-        synchronized (this) {
-            partialFiles.addAll(receivers.values());
-            receivers.clear();
-            openStreams.values().forEach(discarded::addAll);
-            openStreams.clear();
-        }
-        discarded.forEach(IncomingFiles::deleteSSTable);
         IOException failure = null;
-        for (var file : partialFiles) {
+        for (var session : openSessions()) {
             try {
-                file.close();
+                abort(session, /* unfinished= */ List.of());
             } catch (IOException cause) {
                 failure = cause;
             }
         }
+        kept.close();
         if (failure != null) {
             throw failure;
         }
     }
 
+    private synchronized List<Session> openSessions() {
+        return Stream.concat(
+                        openStreams.keySet().stream(),
+                        receivers.keySet().stream().map(FileId::id))
+                .map(ReceiveId::session)
+                .distinct()
+                .toList();
+    }
+
     synchronized int count() {
         return receivers.size()
+                + unverified.size()
                 + openStreams.values().stream().mapToInt(List::size).sum();
     }
 }

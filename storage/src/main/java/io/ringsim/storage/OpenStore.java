@@ -79,7 +79,8 @@ final class OpenStore {
             ExecutorIo io,
             Executor executor,
             NodeRecordFile recordFile,
-            NodeRecord record) {
+            NodeRecord record,
+            KeptDirectory keptDirectory) {
         this.context = context;
         this.suspended = new SuspendedRanges(context.getSelf());
         this.io = io;
@@ -90,7 +91,7 @@ final class OpenStore {
         this.engine = engine;
         this.record = record;
         this.snapshots = new SnapshotHandlers(setup, engine, io, Clock.of(context.getSystem()));
-        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record);
+        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record, keptDirectory);
         this.pendingWriteMemory = new MemoryBudget(2 * MemoryBudget.share(context.getSystem()));
         this.readStage = new Stage(engine.limits().concurrentReads());
         this.writeStage = new Stage(engine.limits().concurrentWrites());
@@ -223,7 +224,10 @@ final class OpenStore {
     private Behavior<LocalStore.Command> onDefineTables(LocalStore.DefineTables define) {
         snapshots.takeAutomatic(define.snapshots(), warnings -> {
             Io.Outcome<Long> reply = Io.Outcome.of(
-                    bytes -> define.replyTo().tell(new LocalStore.Applied(warnings)),
+                    bytes -> {
+                        streams.forgetObsoleteTables();
+                        define.replyTo().tell(new LocalStore.Applied(warnings));
+                    },
                     replyingRefused(define.replyTo()));
             engine.tables().define(this::retryFailedRecordWrite, define.dropped(), define.tables(), reply);
         });
@@ -318,6 +322,7 @@ final class OpenStore {
     private Behavior<LocalStore.Command> onStop() {
         readStage.clear();
         writeStage.clear();
+        streams.onStopping();
         io.shutdown();
         streams.close();
         DiskOutcomes.close(engine, context.getLog());

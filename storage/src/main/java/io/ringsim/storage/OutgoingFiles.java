@@ -38,13 +38,15 @@ final class OutgoingFiles {
             double growth = sendEntire
                     ? 1
                     : (double) sstable.onDiskBytes() / sstable.stats().dataFileSize();
-            var file = new StreamableFile(
+            var file = StreamableFile.of(
                     table,
                     sstable.id().toString(),
+                    sstable.describeContent(),
                     Coverage.of(ranges),
                     /* bytes= */ source.length(),
                     /* stored= */ Math.max(1, Math.round(source.length() * growth)),
-                    sendEntire ? sstable.components().size() : 1);
+                    sendEntire ? sstable.components().size() : 1,
+                    SizedData.NONE);
             return new Outgoing(file, part, source);
         }
 

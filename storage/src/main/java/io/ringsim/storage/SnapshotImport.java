@@ -14,9 +14,6 @@ import java.util.List;
 record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, IncomingFiles incoming) {
     private static final int CHUNK_BYTES = 1 << 20;
 
-    /** An import is a single session. */
-    private static final int SESSION = 0;
-
     /** Each file is committed before the next one starts, so all files have the same sequence number. */
     private static final int SEQUENCE = 0;
 
@@ -37,7 +34,7 @@ record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, I
             return;
         }
         var file = files.get(index);
-        var id = new ReceiveId(request.plan(), request.self(), SESSION, file.table());
+        var id = new ReceiveId(session(), file.table());
         if (offset < file.bytes()) {
             io.run(
                     Io.TaskQueue.READ,
@@ -46,7 +43,7 @@ record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, I
         } else {
             io.run(
                     Io.TaskQueue.FLUSH,
-                    () -> incoming.commit(id, /* incomplete= */ List.of()),
+                    () -> incoming.commit(id, /* incomplete= */ List.of(), sealed -> {}),
                     Io.Outcome.of(count -> copy(files, index + 1, /* offset= */ 0), this::fail));
         }
     }
@@ -59,9 +56,13 @@ record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, I
                 outgoing.source(request.plan(), file.table(), file.sstable()).read(offset, length);
         incoming.write(id, SEQUENCE, offset, chunk);
         if (offset + length == file.bytes()) {
-            incoming.seal(id, SEQUENCE, file.sections());
+            incoming.seal(id, SEQUENCE, file, () -> false);
         }
         return offset + length;
+    }
+
+    private ReceiveId.Session session() {
+        return new ReceiveId.Session(request.plan(), request.self(), /* index= */ 0);
     }
 
     private void fail(IOException reason) {
@@ -71,7 +72,7 @@ record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, I
     private void releaseAndReply(Maintenance.Result result) {
         Io.Task<Boolean> release = () -> {
             outgoing.releaseAll(request.plan());
-            incoming.abort(request.plan(), request.self(), SESSION);
+            incoming.abort(session(), /* unfinished= */ List.of());
             return true;
         };
         // The next startup deletes the files that cannot be deleted now.

@@ -72,7 +72,8 @@ public final class Storage {
         }
     }
 
-    private record Opened(StorageEngine engine, NodeRecord record) implements LocalStore.Extension {}
+    private record Opened(StorageEngine engine, NodeRecord record, KeptDirectory kept)
+            implements LocalStore.Extension {}
 
     private record OpenFailed(IOException reason) implements LocalStore.Extension {}
 
@@ -166,7 +167,8 @@ public final class Storage {
         startup.onStoreOpened(opened.engine().replayReport());
         setup.opened().accept(opened.engine());
 
-        var store = new OpenStore(context, setup, opened.engine(), io, executor, recordFile, opened.record());
+        var store = new OpenStore(
+                context, setup, opened.engine(), io, executor, recordFile, opened.record(), opened.kept());
         return stash.unstashAll(store.behavior());
     }
 
@@ -218,11 +220,14 @@ public final class Storage {
         if (schema.isPresent()) {
             TableDirectories.deleteObsolete(setup.disk(), schema.get()::isObsolete);
         }
+        var kept = setup.settings().keepsStreamedFiles()
+                ? KeptDirectory.open(setup.disk())
+                : KeptDirectory.unused(setup.disk());
         if (!handoff.offer(engine)) {
             engine.close();
             throw new IOException("the store was stopped while it was opening");
         }
         startup.onTaskEnded();
-        return new Opened(engine, record);
+        return new Opened(engine, record, kept);
     }
 }

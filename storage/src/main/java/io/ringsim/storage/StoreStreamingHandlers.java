@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -53,6 +54,11 @@ final class StoreStreamingHandlers implements Closeable {
         INSTANCE
     }
 
+    /** Signals that the oldest kept file may have reached its lifetime. */
+    private enum ExpiryDue implements LocalStore.Extension {
+        INSTANCE
+    }
+
     private final ActorContext<LocalStore.Command> context;
     private final ExecutorIo io;
     private final StorageEngine engine;
@@ -60,6 +66,9 @@ final class StoreStreamingHandlers implements Closeable {
     private final Supplier<NodeRecord> record;
     private final OutgoingFiles outgoing = new OutgoingFiles();
     private final IncomingFiles incoming;
+    private final KeptSSTables kept;
+    private final SessionTasks tasks;
+    private boolean isExpiryScheduled;
     /** The names of the selections that were requested and are not complete yet. */
     private final TreeSet<String> pendingSelections = new TreeSet<>();
 
@@ -77,14 +86,20 @@ final class StoreStreamingHandlers implements Closeable {
             StorageEngine engine,
             SnapshotHandlers snapshots,
             ExecutorIo io,
-            Supplier<NodeRecord> record) {
+            Supplier<NodeRecord> record,
+            KeptDirectory keptDirectory) {
         this.record = record;
         this.context = context;
         this.io = io;
         this.engine = engine;
         this.snapshots = snapshots;
-        this.incoming = new IncomingFiles(engine, record);
+        this.kept = new KeptSSTables(keptDirectory, engine::nowSeconds);
+        this.incoming = new IncomingFiles(engine, record, kept);
+        this.tasks = new SessionTasks(io);
         engine.keepTombstonesWhile(this::awaitsStreams);
+        engine.onLowSpace(kept::evict);
+        forgetObsoleteTables();
+        tidyKept();
     }
 
     /**
@@ -109,6 +124,15 @@ final class StoreStreamingHandlers implements Closeable {
                 .onMessage(StreamStore.Release.class, this::onRelease)
                 .onMessage(StreamStore.ReleaseAll.class, this::onReleaseAll)
                 .onMessage(StreamStore.Expect.class, this::onExpect)
+                .onMessage(StreamStore.ListKept.class, list -> changeKept(files -> files.list(list)))
+                .onMessage(
+                        StreamStore.Retain.class,
+                        retain -> changeKept(files -> files.retain(retain.session(), retain.selected())))
+                .onMessage(StreamStore.Forget.class, forget -> changeKept(files -> files.forget(forget.isUseless())))
+                .onMessage(
+                        StreamStore.Incoming.class,
+                        late -> tasks.isEnding(late.id().session()),
+                        _ -> Behaviors.same())
                 .onMessage(StreamStore.Begin.class, this::onBegin)
                 .onMessage(StreamStore.Receive.class, receive -> handleWhenTableExists(receive, /* checkCount= */ 0))
                 .onMessage(StreamStore.Rewind.class, rewind -> handleWhenTableExists(rewind, /* checkCount= */ 0))
@@ -121,12 +145,50 @@ final class StoreStreamingHandlers implements Closeable {
                 .onMessage(StreamStore.Commit.class, commit -> handleWhenTableExists(commit, /* checkCount= */ 0))
                 .onMessage(StreamStore.Abort.class, this::onAbort)
                 .onMessage(Snapshots.Import.class, this::onImport)
-                .onMessageEquals(DeletionFinished.INSTANCE, Behaviors::same);
+                .onMessageEquals(DeletionFinished.INSTANCE, this::tidyKept)
+                .onMessageEquals(ExpiryDue.INSTANCE, this::onExpiryDue);
     }
 
     /** Returns the number of outgoing and incoming files that streams still hold. */
     Maintenance.OpenResources openFiles() {
-        return new Maintenance.OpenResources(outgoing.count(), incoming.count());
+        return new Maintenance.OpenResources(
+                outgoing.count(), incoming.count(), kept.call(KeptFiles::countOfOperations));
+    }
+
+    /** Deletes the kept files of the tables that have been dropped or truncated. Any thread may call this. */
+    void forgetObsoleteTables() {
+        kept.update(
+                files -> files.forget(file -> incoming.isObsolete(file.file().table())));
+        if (kept.hasGivenUp()) {
+            context.getSelf().tell(DeletionFinished.INSTANCE);
+        }
+    }
+
+    private Behavior<LocalStore.Command> changeKept(Consumer<KeptFiles<KeptSSTables.Handle>> change) {
+        kept.update(change);
+        return tidyKept();
+    }
+
+    private Behavior<LocalStore.Command> onExpiryDue() {
+        isExpiryScheduled = false;
+        return tidyKept();
+    }
+
+    /** Deletes the kept files that have expired or were given up, and schedules the next expiry. */
+    private Behavior<LocalStore.Command> tidyKept() {
+        var untilExpiry = kept.call(files -> files.expire(kept.now()));
+        if (untilExpiry.isPresent() && !isExpiryScheduled) {
+            isExpiryScheduled = true;
+            context.scheduleOnce(untilExpiry.get(), context.getSelf(), ExpiryDue.INSTANCE);
+        }
+        if (kept.hasGivenUp()) {
+            Io.Task<Boolean> deletion = () -> {
+                kept.deleteGivenUp();
+                return true;
+            };
+            io.run(Io.TaskQueue.READ, deletion, Io.Outcome.IGNORED);
+        }
+        return Behaviors.same();
     }
 
     private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
@@ -210,7 +272,9 @@ final class StoreStreamingHandlers implements Closeable {
      * @param checkCount the number of earlier checks that did not find the table
      */
     private Behavior<LocalStore.Command> handleWhenTableExists(StreamStore.Incoming command, int checkCount) {
-        if (checkCount < MAX_SCHEMA_CHECKS && incoming.awaitsSchema(command.id())) {
+        if (tasks.isEnding(command.id().session())) {
+            return Behaviors.same();
+        } else if (checkCount < MAX_SCHEMA_CHECKS && incoming.awaitsSchema(command.id())) {
             context.scheduleOnce(SCHEMA_CHECK_INTERVAL, context.getSelf(), new AwaitingSchema(command, checkCount + 1));
             return Behaviors.same();
         }
@@ -228,7 +292,8 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onRewind(StreamStore.Rewind rewind) {
-        io.run(
+        tasks.run(
+                rewind.id().session(),
                 Io.TaskQueue.READ,
                 () -> incoming.rewind(rewind.id(), rewind.sequence()),
                 Io.Outcome.of(
@@ -243,7 +308,7 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
-        incoming.begin(begin.id());
+        incoming.begin(begin.id(), begin.reused());
         purgeCountsAtBegin.put(begin.id(), purgeCount(begin.id()));
         if (engine.rejectsOversizedStreams()) {
             // If the disk cannot even report its free space, the stream's own writes report the failure.
@@ -253,7 +318,8 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onWriteChunk(StreamStore.Write write) {
-        io.run(
+        tasks.run(
+                write.id().session(),
                 Io.TaskQueue.READ,
                 () -> write(write),
                 Io.Outcome.of(
@@ -282,7 +348,8 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onSeal(StreamStore.Seal seal) {
-        io.run(
+        tasks.run(
+                seal.id().session(),
                 Io.TaskQueue.READ, // This queue runs tasks concurrently, so the fsyncs of several files overlap.
                 () -> seal(seal),
                 Io.Outcome.of(seal.replyTo()::tell, failure -> seal.replyTo().tell(StreamStore.IoFailed.of(failure))));
@@ -292,7 +359,11 @@ final class StoreStreamingHandlers implements Closeable {
     /** Seals a file. Some corruption shows only now, such as a frame length that points past the end of the file. */
     private StreamStore.SealOutcome seal(StreamStore.Seal seal) throws IOException {
         try {
-            incoming.seal(seal.id(), seal.sequence(), seal.coverage());
+            incoming.seal(
+                    seal.id(),
+                    seal.sequence(),
+                    seal.file(),
+                    () -> tasks.isEnding(seal.id().session()));
             return new StreamStore.Sealed(seal.sequence());
         } catch (CorruptFileException corrupt) {
             return new StreamStore.Corrupt(seal.sequence(), DiskOutcomes.messageOf(corrupt));
@@ -300,9 +371,10 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onCommit(StreamStore.Commit commit) {
-        io.run(
+        tasks.run(
+                commit.id().session(),
                 Io.TaskQueue.FLUSH,
-                () -> commit(commit.id(), commit.incomplete()),
+                () -> commit(commit),
                 Io.Outcome.of(
                         sstables -> confirmCommit(commit, sstables),
                         failure -> commit.replyTo().tell(StreamStore.IoFailed.ofCommit(failure))));
@@ -315,13 +387,14 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     /** Asserts that the table has kept its tombstones during the stream, and makes the received SSTables live. */
-    private int commit(ReceiveId id, List<TokenRange> incomplete) throws IOException {
+    private int commit(StreamStore.Commit commit) throws IOException {
+        var id = commit.id();
         // For a stream that is not registered, the default makes the difference negative, so the assertion passes.
         long purgesSinceBegin = purgeCount(id) - purgeCountsAtBegin.getOrDefault(id, Long.MAX_VALUE);
         // One purge is allowed, because it may already have been in progress when the stream began.
         boolean isSafe = purgesSinceBegin <= 1 || !engine.keepsTombstonesForStreams();
         Assertion.PURGE_AWAITS_INCOMING_FILES.require(isSafe, "%s purged while %s sent it", id.table(), id.peer());
-        return incoming.commit(id, incomplete);
+        return incoming.commit(id, commit.incomplete(), commit::requireSelection);
     }
 
     private long purgeCount(ReceiveId id) {
@@ -329,16 +402,33 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onAbort(StreamStore.Abort abort) {
-        expectedSessions.remove(new StreamStore.Expect(abort.plan(), abort.peer(), abort.session()));
-        boolean hasUncommitted =
-                purgeCountsAtBegin.keySet().removeIf(id -> id.belongsTo(abort.plan(), abort.peer(), abort.session()));
+        var session = abort.session();
         if (abort.isCompleted()) {
-            Assertion.SESSION_AWAITS_COMMITS.check(!hasUncommitted, "files from %s are not live", abort.peer());
+            boolean hasUncommitted = purgeCountsAtBegin.keySet().stream()
+                    .anyMatch(id -> id.session().equals(session));
+            Assertion.SESSION_AWAITS_COMMITS.check(!hasUncommitted, "files from %s are not live", session.peer());
         }
-        incoming.releaseSpace(abort.plan(), abort.peer(), abort.session());
-        return deleteInBackground(() -> {
-            incoming.abort(abort.plan(), abort.peer(), abort.session());
-            return true;
+        incoming.releaseSpace(session);
+        kept.update(files -> files.beginEnding(session));
+        if (kept.keepsFilesOf(session)) {
+            tasks.end(session, () -> endSession(abort));
+        } else {
+            endSession(abort);
+        }
+        return Behaviors.same();
+    }
+
+    private void endSession(StreamStore.Abort abort) {
+        var session = abort.session();
+        expectedSessions.remove(new StreamStore.Expect(session));
+        purgeCountsAtBegin.keySet().removeIf(id -> id.session().equals(session));
+        deleteInBackground(() -> {
+            try {
+                incoming.abort(session, abort.unfinished());
+                return true;
+            } finally {
+                tasks.onEnded(session);
+            }
         });
     }
 
@@ -355,6 +445,11 @@ final class StoreStreamingHandlers implements Closeable {
                 DiskOutcomes.pipeToSelf(
                         context.getSelf(), any -> DeletionFinished.INSTANCE, reason -> DeletionFinished.INSTANCE));
         return Behaviors.same();
+    }
+
+    /** Cancels the verifications of kept files, for which a stopping store would otherwise wait. */
+    void onStopping() {
+        tasks.onStoreStopping();
     }
 
     @Override

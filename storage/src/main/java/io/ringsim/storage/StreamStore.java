@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The messages that streaming sends to a node's store, in addition to those of {@link LocalStore}.
@@ -29,11 +31,13 @@ import java.util.function.Consumer;
  * <p>A sender {@link Select}s files, which takes references to their SSTables, reads the files, and {@link Release}s
  * them. A receiver sends {@link Begin} for a table, then writes and {@link Seal}s each file. It ends with
  * {@link Commit}, which makes all files live atomically, or with {@link Abort}, which deletes them.
+ *
+ * <p>If a session starts with {@link ListKept}, its Abort keeps the files instead, and the next session can reuse them.
  */
 public interface StreamStore {
     /** A streaming command for a store. */
     sealed interface Command extends LocalStore.Extension
-            permits Select, Release, ReleaseAll, Read, Open, Expect, Incoming, Abort {}
+            permits Select, Release, ReleaseAll, Read, Open, Expect, ListKept, Retain, Incoming, Abort, Forget {}
 
     /** A command for the files that one session receives for one table. */
     sealed interface Incoming extends Command {
@@ -195,16 +199,25 @@ public interface StreamStore {
      * Prepares the store to receive the files of one table in one stream session.
      *
      * @param bytes the announced bytes on the wire
-     * @param stored the estimated bytes on this node's disk
+     * @param stored the estimated bytes on this node's disk, without those that it has kept
      * @param onRejected is called, on any thread, if the store rejects the stream because it does not fit
+     * @param reused the kept files that the stream starts with, which get the first sequence numbers. The caller seals a
+     *     whole one, and appends to the others
      */
-    record Begin(ReceiveId id, long bytes, long stored, Optional<Consumer<IoFailed>> onRejected) implements Incoming {
+    record Begin(
+            ReceiveId id, long bytes, long stored, Optional<Consumer<IoFailed>> onRejected, List<FileIdentity> reused)
+            implements Incoming {
         /** The part of the free space that incoming streams may use. The rest is left to writes. */
         public static final double USABLE_SPACE = 0.95;
 
         /** Creates a command for a stream that is never rejected at its start. */
         public Begin(ReceiveId id, long bytes) {
-            this(id, bytes, bytes, Optional.empty());
+            this(id, bytes, bytes, Optional.empty(), List.of());
+        }
+
+        /** Returns the free space that the stream needs beside the undelivered bytes of the others. */
+        public long neededBytes(long others) {
+            return (long) Math.ceil((stored + others) / USABLE_SPACE);
         }
 
         /**
@@ -213,7 +226,7 @@ public interface StreamStore {
          * @param others the bytes that the accepted streams have yet to deliver
          */
         public boolean rejectIfTooLarge(long others, long freeBytes) {
-            long lacking = (long) Math.ceil((stored + others) / USABLE_SPACE) - freeBytes;
+            long lacking = neededBytes(others) - freeBytes;
             if (onRejected.isEmpty() || stored == 0 || lacking <= 0) {
                 return false;
             }
@@ -285,11 +298,10 @@ public interface StreamStore {
     record Discard(ReceiveId id, int sequence) implements Incoming {}
 
     /**
-     * Completes and fsyncs a received file. The file is not visible to reads until {@link Commit}.
-     *
-     * @param data the content of a file of a size-only table
+     * Completes and fsyncs a received file, or verifies the checksums of a kept one. The file is not visible to reads until
+     * {@link Commit}.
      */
-    record Seal(ReceiveId id, int sequence, Coverage coverage, SizedData data, ActorRef<? super SealOutcome> replyTo)
+    record Seal(ReceiveId id, int sequence, StreamableFile file, ActorRef<? super SealOutcome> replyTo)
             implements Incoming {}
 
     /** The reply to {@link Seal}. */
@@ -302,11 +314,18 @@ public interface StreamStore {
      * Makes all sealed files visible to reads, atomically.
      *
      * @param incomplete the ranges in which the sender lacks data. The table first records them durably as incomplete
+     * @param selection the {@linkplain FileIdentity#sum sum} of the files that the sender has selected
      */
-    record Commit(ReceiveId id, List<TokenRange> incomplete, ActorRef<? super CommitOutcome> replyTo)
+    record Commit(
+            ReceiveId id, List<TokenRange> incomplete, FileIdentity selection, ActorRef<? super CommitOutcome> replyTo)
             implements Incoming {
-        public Commit(ReceiveId id, ActorRef<? super CommitOutcome> replyTo) {
-            this(id, List.of(), replyTo);
+        /** Asserts that the files which are about to become live are exactly the selected ones. */
+        public void requireSelection(List<StreamableFile> sealed) {
+            Assertion.COMMITS_ARE_SELECTIONS.require(
+                    FileIdentity.sum(sealed).equals(selection),
+                    "%s did not select these files of %s",
+                    id.peer(),
+                    id.table());
         }
     }
 
@@ -317,12 +336,49 @@ public interface StreamStore {
     record Committed(ReceiveId id, int sstables) implements CommitOutcome {}
 
     /** Announces a session that may bring old data, so that no tombstone is purged until its {@link Abort}. */
-    record Expect(String plan, NodeId peer, int session) implements Command {}
+    record Expect(ReceiveId.Session session) implements Command {}
 
     /**
-     * Deletes all uncommitted files of a stream session that has ended. Committed SSTables remain.
+     * Asks for the kept files of a session's peer that lie in some ranges, and makes the store keep the files of this session.
+     *
+     * @param tables the {@linkplain TableId#withoutIncarnation names} of the only tables to list; empty for all
+     */
+    record ListKept(
+            ReceiveId.Session session,
+            KeptFile.Origin origin,
+            List<KeyspaceRanges> ranges,
+            List<TableId> tables,
+            ActorRef<? super Kept> replyTo)
+            implements Command {}
+
+    /**
+     * The reply to {@link ListKept}.
+     *
+     * @param committed the tables that this process has committed in the session's predecessors, each with the {@linkplain
+     *     Commit#incomplete incomplete ranges} of its commit
+     */
+    record Kept(List<KeptFile> files, SortedMap<TableId, List<TokenRange>> committed) {
+        public static final Kept NOTHING = new Kept(List.of(), Collections.emptySortedMap());
+    }
+
+    /** Deletes the listed files that the peer has not selected again. */
+    record Retain(ReceiveId.Session session, List<FileIdentity> selected) implements Command {}
+
+    /** Deletes the matching kept files, and keeps no such file of a session that is open. */
+    record Forget(Predicate<KeptFile> isUseless) implements Command {}
+
+    /** A file whose transfer has started, and that is not known to be sealed. */
+    record Unfinished(int sequence, StreamableFile file) {}
+
+    /**
+     * Deletes or keeps all uncommitted files of a stream session that has ended. Committed SSTables remain.
      *
      * @param isCompleted whether the session has completed, in which case no file may be uncommitted
+     * @param unfinished the files of which the store may keep the verified part
      */
-    record Abort(String plan, NodeId peer, int session, boolean isCompleted) implements Command {}
+    record Abort(ReceiveId.Session session, boolean isCompleted, List<Unfinished> unfinished) implements Command {
+        public Abort(ReceiveId.Session session, boolean isCompleted) {
+            this(session, isCompleted, List.of());
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.storage;
 
 import io.ringsim.data.TableId;
+import java.util.List;
 
 /**
  * One file of a stream: an SSTable, or sections of an SSTable, as sent to a peer.
@@ -14,10 +15,39 @@ import io.ringsim.data.TableId;
  * @param data the content of a file of a size-only table; empty for other tables
  */
 public record StreamableFile(
-        TableId table, String sstable, Coverage sections, long bytes, long stored, int components, SizedData data) {
-    /** Creates a file with real content. */
-    public StreamableFile(TableId table, String sstable, Coverage sections, long bytes, long stored, int components) {
-        this(table, sstable, sections, bytes, stored, components, SizedData.NONE);
+        TableId table,
+        String sstable,
+        Coverage sections,
+        long bytes,
+        long stored,
+        int components,
+        SizedData data,
+        FileIdentity identity) {
+    /**
+     * Describes a file that this node has selected, and derives its identity.
+     *
+     * @param content tells an SSTable with rows from another of the same name, which a wiped node uses again
+     */
+    public static StreamableFile of(
+            TableId table,
+            String sstable,
+            String content,
+            Coverage sections,
+            long bytes,
+            long stored,
+            int components,
+            SizedData data) {
+        var parts = List.of(
+                table.keyspace(),
+                table.uniqueName(),
+                sstable,
+                content,
+                sections.ranges(),
+                bytes,
+                components,
+                data.encode());
+        return new StreamableFile(
+                table, sstable, sections, bytes, stored, components, data, FileIdentity.of(parts.toString()));
     }
 
     public StreamableFile {

@@ -106,8 +106,8 @@ public final class SuspendedRanges {
             return interceptIncoming(incoming);
         }
         if (command instanceof StreamStore.Abort abort) {
-            sealedRanges.keySet().removeIf(id -> id.belongsTo(abort.plan(), abort.peer(), abort.session()));
-            staleStreams.removeIf(id -> id.belongsTo(abort.plan(), abort.peer(), abort.session()));
+            sealedRanges.keySet().removeIf(id -> id.session().equals(abort.session()));
+            staleStreams.removeIf(id -> id.session().equals(abort.session()));
             return false;
         }
         return !entries.isEmpty() && interceptRead(command);
@@ -120,7 +120,7 @@ public final class SuspendedRanges {
             return staleStreams.contains(commit.id()) && reject(commit.replyTo(), streamFailure());
         }
         if (command instanceof StreamStore.Seal seal) {
-            var ranges = seal.coverage().ranges();
+            var ranges = seal.file().sections().ranges();
             if (overlaps(seal.id().table().keyspace(), ranges)) {
                 return reject(seal.replyTo(), streamFailure());
             }

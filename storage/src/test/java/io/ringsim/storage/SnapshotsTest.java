@@ -76,7 +76,8 @@ class SnapshotsTest {
         assertThat(load(again, ALL)).isInstanceOf(Maintenance.Done.class);
         assertThat(world.count(again, 0, ROWS)).isEqualTo(ROWS);
         assertThat(world.count(again, ROWS, 2 * ROWS)).isZero();
-        assertThat(world.ask(again, Maintenance.GetOpenResources::new)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(world.ask(again, Maintenance.GetOpenResources::new))
+                .isEqualTo(new Maintenance.OpenResources(0, 0, 0));
     }
 
     @Test
@@ -87,7 +88,8 @@ class SnapshotsTest {
 
         assertThat(load(store, ALL)).isInstanceOf(Maintenance.Failed.class);
         assertThat(world.count(store, 0, ROWS)).isEqualTo(ROWS);
-        assertThat(world.ask(store, Maintenance.GetOpenResources::new)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(world.ask(store, Maintenance.GetOpenResources::new))
+                .isEqualTo(new Maintenance.OpenResources(0, 0, 0));
     }
 
     @Test

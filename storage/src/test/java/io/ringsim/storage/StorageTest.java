@@ -307,7 +307,7 @@ class StorageTest {
         assertThat(world.simulation().now().minus(began)).isGreaterThan(Duration.ofSeconds(1));
         assertThat(answers)
                 .hasSize(4)
-                .contains(NodeRecord.NEW, new LocalStore.Applied(), new Maintenance.OpenResources(0, 0));
+                .contains(NodeRecord.NEW, new LocalStore.Applied(), new Maintenance.OpenResources(0, 0, 0));
         assertThat(world.has(store, 1)).isTrue();
     }
 
@@ -350,7 +350,7 @@ class StorageTest {
     @Test
     void aStoreThatIsStoppedReceivesNothingMore() throws IOException {
         var store = world.rows(disk, PERIODIC);
-        var id = new ReceiveId("plan", new NodeId("n2"), 0, TABLE);
+        var id = new ReceiveId(new ReceiveId.Session("plan", new NodeId("n2"), 0), TABLE);
         store.tell(new StreamStore.Begin(id, 0));
         var receiving = (StreamStore.Receiving) world.ask(store, replyTo -> new StreamStore.Receive(id, replyTo));
         var file = receiving.content().file(0, 0);

@@ -39,7 +39,7 @@ class StreamStoreContractTest {
     private static final int ROWS = 200;
     private static final int PIECE = 10_000;
     private static final NodeId PEER = new NodeId("n2");
-    private static final ReceiveId RECEIVING = new ReceiveId("plan", PEER, 0, TABLE);
+    private static final ReceiveId RECEIVING = new ReceiveId(new ReceiveId.Session("plan", PEER, 0), TABLE);
     private static final TokenRange ALL = new TokenRange(Partitioner.MURMUR3.minimum(), Partitioner.MURMUR3.minimum());
     private static final TokenRange HALF = new TokenRange(Partitioner.MURMUR3.minimum(), new LongToken(0));
 
@@ -88,6 +88,10 @@ class StreamStoreContractTest {
         return ((StreamStore.Selected) selected).files();
     }
 
+    private static StreamStore.Commit commitOf(List<StreamableFile> selection, ActorRef<Object> replyTo) {
+        return new StreamStore.Commit(RECEIVING, List.of(), FileIdentity.sum(selection), replyTo);
+    }
+
     private Maintenance.OpenResources open(ActorRef<LocalStore.Command> store) {
         return (Maintenance.OpenResources) world.ask(store, Maintenance.GetOpenResources::new);
     }
@@ -124,12 +128,12 @@ class StreamStoreContractTest {
         var files = select(store, ALL);
 
         assertThat(files).hasSize(2);
-        assertThat(open(store)).isEqualTo(new Maintenance.OpenResources(2, 0));
+        assertThat(open(store)).isEqualTo(new Maintenance.OpenResources(2, 0, 0));
         store.tell(new StreamStore.Release("s", TABLE, files.get(0).sstable()));
         store.tell(new StreamStore.Release("s", TABLE, files.get(0).sstable()));
-        assertThat(open(store)).isEqualTo(new Maintenance.OpenResources(1, 0));
+        assertThat(open(store)).isEqualTo(new Maintenance.OpenResources(1, 0, 0));
         store.tell(new StreamStore.ReleaseAll("s"));
-        assertThat(open(store)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(open(store)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
     }
 
     @ParameterizedTest
@@ -162,20 +166,17 @@ class StreamStoreContractTest {
             int sequence = i;
             var file = files.get(i);
             copy(source, file, receiver, sequence);
-            assertThat(world.ask(
-                            receiver,
-                            replyTo ->
-                                    new StreamStore.Seal(RECEIVING, sequence, file.sections(), file.data(), replyTo)))
+            assertThat(world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, sequence, file, replyTo)))
                     .isEqualTo(new StreamStore.Sealed(sequence));
         }
         assertThat(load(receiver)).isZero();
-        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 2));
+        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 2, 0));
 
-        var committed = world.ask(receiver, replyTo -> new StreamStore.Commit(RECEIVING, replyTo));
+        var committed = world.ask(receiver, replyTo -> commitOf(files, replyTo));
 
         assertThat(committed).isEqualTo(new StreamStore.Committed(RECEIVING, 2));
         assertThat(load(receiver)).isPositive();
-        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
         if (kind == Kind.ROWS) {
             for (int i = 0; i < ROWS; i++) {
                 assertThat(world.has(receiver, i))
@@ -198,7 +199,7 @@ class StreamStoreContractTest {
     /** Begins a stream, and returns its rejection if there is one. */
     private List<Object> begin(ActorRef<LocalStore.Command> store, ReceiveId id, long bytes) {
         var rejections = new ArrayList<Object>();
-        store.tell(new StreamStore.Begin(id, /* bytes= */ 1, bytes, Optional.of(rejections::add)));
+        store.tell(new StreamStore.Begin(id, /* bytes= */ 1, bytes, Optional.of(rejections::add), List.of()));
         world.simulation().runFor(Duration.ofMillis(100));
         return rejections;
     }
@@ -207,17 +208,17 @@ class StreamStoreContractTest {
     @EnumSource
     void aStreamIsRejectedWhileItDoesNotFitBesideTheOthers(Kind kind) {
         var receiver = smallReceiver(kind, 100 << 20);
-        var other = new ReceiveId("other", PEER, 0, TABLE);
+        var other = new ReceiveId(new ReceiveId.Session("other", PEER, 0), TABLE);
 
         assertThat(begin(receiver, RECEIVING, 50 << 20)).isEmpty();
         assertThat(begin(receiver, other, 50 << 20))
                 .singleElement()
                 .asString()
                 .contains("NO_SPACE", "50 MiB of shop.", "beside 50 MiB of other streams", "free at least");
-        receiver.tell(new StreamStore.Abort("other", PEER, 0, false));
-        receiver.tell(new StreamStore.Abort("plan", PEER, 0, false));
+        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("other", PEER, 0), false));
+        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false));
 
-        assertThat(begin(receiver, new ReceiveId("third", PEER, 0, TABLE), 50 << 20))
+        assertThat(begin(receiver, new ReceiveId(new ReceiveId.Session("third", PEER, 0), TABLE), 50 << 20))
                 .isEmpty();
     }
 
@@ -232,10 +233,10 @@ class StreamStoreContractTest {
                 .isEmpty();
 
         copy(source, first, receiver, 0);
-        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, first.sections(), first.data(), replyTo));
+        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, first, replyTo));
         copy(source, files.getLast(), receiver, 1);
 
-        assertThat(begin(receiver, new ReceiveId("other", PEER, 0, TABLE), 1L << 30))
+        assertThat(begin(receiver, new ReceiveId(new ReceiveId.Session("other", PEER, 0), TABLE), 1L << 30))
                 .singleElement()
                 .asString()
                 .doesNotContainPattern("beside .*[KM]iB of other");
@@ -251,12 +252,11 @@ class StreamStoreContractTest {
         copy(source, file, receiver, 0);
 
         receiver.tell(new StreamStore.Discard(RECEIVING, 0));
-        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
         copy(source, file, receiver, 0);
 
-        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 1));
-        assertThat(world.ask(
-                        receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file.sections(), file.data(), replyTo)))
+        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 1, 0));
+        assertThat(world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file, replyTo)))
                 .isEqualTo(new StreamStore.Sealed(0));
     }
 
@@ -269,15 +269,12 @@ class StreamStoreContractTest {
         receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, files.get(0), receiver, 0);
         copy(source, files.get(1), receiver, 1);
-        world.ask(
-                receiver,
-                replyTo -> new StreamStore.Seal(
-                        RECEIVING, 0, files.get(0).sections(), files.get(0).data(), replyTo));
+        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, files.get(0), replyTo));
 
-        receiver.tell(new StreamStore.Abort("plan", PEER, 0, false));
+        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false));
         world.simulation().runFor(Duration.ofSeconds(1));
 
-        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
         assertThat(load(receiver)).isZero();
         assertThat(write(receiver, 2, 0, 10, Bytes.EMPTY)).isInstanceOf(StreamStore.IoFailed.class);
     }
@@ -294,17 +291,21 @@ class StreamStoreContractTest {
         receiver.tell(new LocalStore.SaveRecord(record));
         receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, files.get(0), receiver, 0);
-        world.ask(
-                receiver,
-                replyTo -> new StreamStore.Seal(
-                        RECEIVING, 0, files.get(0).sections(), files.get(0).data(), replyTo));
-        world.ask(receiver, replyTo -> new StreamStore.Commit(RECEIVING, replyTo));
+        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, files.get(0), replyTo));
+        world.ask(receiver, replyTo -> commitOf(files.subList(0, 1), replyTo));
         long committed = load(receiver);
-        receiver.tell(new StreamStore.Begin(new ReceiveId("other", PEER, 0, TABLE), 0));
+        receiver.tell(new StreamStore.Begin(new ReceiveId(new ReceiveId.Session("other", PEER, 0), TABLE), 0));
         world.ask(
                 receiver,
                 replyTo -> new StreamStore.Write(
-                        new ReceiveId("other", PEER, 0, TABLE), 0, 0, 3, Bytes.utf8("abc"), false, false, replyTo));
+                        new ReceiveId(new ReceiveId.Session("other", PEER, 0), TABLE),
+                        0,
+                        0,
+                        3,
+                        Bytes.utf8("abc"),
+                        false,
+                        false,
+                        replyTo));
 
         var after = disk.crash(Randomness.of(1));
         world.stop(receiver);
@@ -312,7 +313,7 @@ class StreamStoreContractTest {
 
         assertThat(world.ask(again, LocalStore.LoadRecord::new)).isEqualTo(record);
         assertThat(load(again)).isEqualTo(committed);
-        assertThat(open(again)).isEqualTo(new Maintenance.OpenResources(0, 0));
+        assertThat(open(again)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
     }
 
     @ParameterizedTest
@@ -370,12 +371,12 @@ class StreamStoreContractTest {
         var file = select(source, HALF).get(0);
         receiver.tell(new StreamStore.Begin(RECEIVING, 0));
         copy(source, file, receiver, 0);
-        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file.sections(), file.data(), replyTo));
+        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file, replyTo));
 
         world.ask(receiver, replyTo -> setAside(HALF, replyTo));
         receiver.tell(Maintenance.ResumeRanges.INSTANCE);
 
-        assertThat(world.ask(receiver, replyTo -> new StreamStore.Commit(RECEIVING, replyTo)))
+        assertThat(world.ask(receiver, replyTo -> commitOf(List.of(file), replyTo)))
                 .isInstanceOf(StreamStore.IoFailed.class);
     }
 

@@ -10,11 +10,13 @@ import io.ringsim.ring.Token.BytesToken;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.Token.StringToken;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.FileIdentity;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.StreamMessage.FileHeader;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -57,6 +59,9 @@ final class FileFrame {
         writeNumber(body, header.bytes());
         writeNumber(body, header.stored());
         writeNumber(body, header.components());
+        body.ensureCapacity(FileIdentity.BYTES)
+                .putLong(header.identity().high())
+                .putLong(header.identity().low());
         writeText(body, header.sstable());
         writeNumber(body, header.sections().size());
         for (var range : header.sections()) {
@@ -176,6 +181,7 @@ final class FileFrame {
         long bytes = Varint.get(body);
         long stored = Varint.get(body);
         int components = Varint.getInt(body, MAX_COMPONENTS);
+        var identity = new FileIdentity(Varint.getLong(body), Varint.getLong(body));
         var sstable = readText(body);
         int rangeCount = Varint.getInt(body, body.remaining());
         boolean isOffsetInFile = offset >= 0 && offset < bytes;
@@ -192,7 +198,12 @@ final class FileFrame {
         if (body.hasRemaining()) {
             throw new MalformedException("file header has " + body.remaining() + " trailing bytes");
         }
-        return new File(session, table, sequence, offset, new FileHeader(sstable, ranges, bytes, stored, components));
+        return new File(
+                session,
+                table,
+                sequence,
+                offset,
+                new FileHeader(sstable, ranges, bytes, stored, components, List.of(), identity));
     }
 
     private static String readText(ByteBuffer body) throws MalformedException {

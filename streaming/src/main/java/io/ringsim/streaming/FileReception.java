@@ -5,7 +5,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.streaming.StreamMessage.File;
-import io.ringsim.streaming.StreamMessage.FileHeader;
 import io.ringsim.streaming.StreamSession.FileArrived;
 import io.ringsim.streaming.StreamSession.FileCorrupt;
 import io.ringsim.streaming.StreamSession.FileProgressed;
@@ -37,8 +36,8 @@ final class FileReception {
 
     /** Returns the report of a corrupt file, with advice in case the SSTable is corrupt on the sender. */
     static FileCorrupt newCorruptionReport(
-            NodeId sender, TableId table, int sequence, FileHeader header, String reason, long validBytes) {
-        var description = reason + "; if this persists, restore SSTable " + header.sstable() + " on " + sender
+            NodeId sender, TableId table, int sequence, String sstable, String reason, long validBytes) {
+        var description = reason + "; if this persists, restore SSTable " + sstable + " on " + sender
                 + " from a snapshot, or " + CorruptFileException.REBUILD_TABLE;
         return new FileCorrupt(table, sequence, description, validBytes);
     }
@@ -83,7 +82,12 @@ final class FileReception {
             keptFiles.add(Map.entry(file.table(), file.sequence()));
         }
         session.accept(newCorruptionReport(
-                peer, file.table(), file.sequence(), file.header(), corruptionReason.orElseThrow(), validBytes));
+                peer,
+                file.table(),
+                file.sequence(),
+                file.header().sstable(),
+                corruptionReason.orElseThrow(),
+                validBytes));
         corruptionReason = Optional.empty();
     }
 }

@@ -17,7 +17,7 @@ public record Netstats(SessionRecord session, Direction direction) {
 
     /** Returns the directions that have files, by plan and then by peer, with the received files before the sent ones. */
     public static List<Netstats> of(Collection<SessionRecord> sessions) {
-        return sessions.stream()
+        return SessionRecord.withoutReplaced(sessions).stream()
                 .flatMap(session -> List.of(Direction.RECEIVED, Direction.SENT).stream()
                         .map(direction -> new Netstats(session, direction)))
                 .filter(transfer -> transfer.side().totalFiles() > 0)
@@ -70,6 +70,13 @@ public record Netstats(SessionRecord session, Direction direction) {
                 percent(side.durableFiles(), side.totalFiles()),
                 side.progressBytes(),
                 percent(side.progressBytes(), side.totalBytes())));
+        if (side.reusedBytes() > 0) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "        Reused %d files, %d bytes total from earlier sessions",
+                    side.reusedFiles(),
+                    side.reusedBytes()));
+        }
         for (var file : side.files()) {
             lines.add(String.format(
                     Locale.ROOT,

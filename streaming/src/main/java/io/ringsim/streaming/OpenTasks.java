@@ -3,6 +3,7 @@ package io.ringsim.streaming;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.FileIdentity;
 import io.ringsim.storage.PersistentMap;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Summary;
@@ -45,7 +46,14 @@ record OpenTasks(
             long stored =
                     table.getValue().stream().mapToLong(StreamableFile::stored).sum();
             summaries.add(new Summary(
-                    table.getKey(), components, bytes, stored, incomplete.getOrDefault(table.getKey(), List.of())));
+                    table.getKey(),
+                    components,
+                    bytes,
+                    stored,
+                    incomplete.getOrDefault(table.getKey(), List.of()),
+                    FileIdentity.sum(table.getValue()),
+                    /* reused= */ List.of(),
+                    /* isCommitted= */ false));
         }
         return summaries;
     }

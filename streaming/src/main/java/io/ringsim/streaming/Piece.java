@@ -23,14 +23,7 @@ record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes con
     record Outgoing(TableId table, int sequence, long from, StreamableFile file, int chunkBytes) {
         /** Returns the message that precedes the content. */
         StreamMessage.File announcement(SessionId session) {
-            var header = new FileHeader(
-                    file.sstable(),
-                    file.sections().ranges(),
-                    file.bytes(),
-                    file.stored(),
-                    file.components(),
-                    file.data().encode());
-            return new StreamMessage.File(session, table, sequence, from, header);
+            return new StreamMessage.File(session, table, sequence, from, FileHeader.of(file));
         }
     }
 

@@ -8,11 +8,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
-import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
-import io.ringsim.storage.Coverage;
 import io.ringsim.storage.ReceiveId;
-import io.ringsim.storage.SizedData;
 import io.ringsim.storage.StreamStore.Commit;
 import io.ringsim.storage.StreamStore.CommitOutcome;
 import io.ringsim.storage.StreamStore.Committed;
@@ -21,7 +18,11 @@ import io.ringsim.storage.StreamStore.IoFailed;
 import io.ringsim.storage.StreamStore.Seal;
 import io.ringsim.storage.StreamStore.SealOutcome;
 import io.ringsim.storage.StreamStore.Sealed;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.FileHeader;
+import io.ringsim.streaming.StreamMessage.Summary;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,21 +51,24 @@ final class ReceiveTask {
     record NotStored(IoFailed failure) implements Command {}
 
     private final ReceiveId id;
-    private final List<TokenRange> incomplete;
+    private final Summary summary;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super StreamSession.Command> session;
     private final ActorRef<SealOutcome> sealAdapter;
     private final ActorRef<CommitOutcome> commitAdapter;
-    private final SortedMap<Integer, FileHeader> headersBySequence = new TreeMap<>();
+    private final SortedMap<Integer, StreamableFile> filesBySequence = new TreeMap<>();
+
+    /** The sequence numbers of the whole kept files that are not verified yet. The store verifies the first. */
+    private final Deque<Integer> unverified = new ArrayDeque<>();
 
     private ReceiveTask(
             ActorContext<Command> context,
             ReceiveId id,
-            List<TokenRange> incomplete,
+            Summary summary,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super StreamSession.Command> session) {
         this.id = id;
-        this.incomplete = incomplete;
+        this.summary = summary;
         this.store = store;
         this.session = session;
         this.sealAdapter = context.messageAdapter(SealOutcome.class, ReceiveTask::fromSealOutcome);
@@ -87,23 +91,53 @@ final class ReceiveTask {
     /**
      * Creates the task. The caller must already have sent Begin to the store.
      *
-     * @param fileCount the number of files that the peer announced
-     * @param incomplete the ranges in which the peer lacks data, which the commit records
+     * @param reused the kept files, which have the first sequence numbers
      */
     static Behavior<Command> create(
             ReceiveId id,
-            int fileCount,
-            List<TokenRange> incomplete,
+            Summary summary,
+            List<ReusedFile> reused,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super StreamSession.Command> session) {
-        return Behaviors.setup(
-                context -> new ReceiveTask(context, id, incomplete, store, session).receiving(fileCount));
+        return Behaviors.setup(context -> new ReceiveTask(context, id, summary, store, session).start(reused));
+    }
+
+    private Behavior<Command> start(List<ReusedFile> reused) {
+        for (int sequence = 0; sequence < reused.size(); sequence++) {
+            if (reused.get(sequence).isWhole()) {
+                filesBySequence.put(sequence, reused.get(sequence).file());
+                unverified.add(sequence);
+            }
+        }
+        verifyNext();
+        return receiving(summary.files());
+    }
+
+    /** Verifies one kept file at a time, which leaves the disk to the other files and to the node's reads. */
+    private void verifyNext() {
+        if (!unverified.isEmpty()) {
+            seal(unverified.getFirst());
+        }
+    }
+
+    /** Returns whether the store has answered for a kept file, and if so turns to the next. */
+    private boolean endVerification(int sequence) {
+        boolean isKept = !unverified.isEmpty() && unverified.getFirst() == sequence;
+        if (isKept) {
+            unverified.removeFirst();
+            verifyNext();
+        }
+        return isKept;
+    }
+
+    private void seal(int sequence) {
+        store.tell(new Seal(id, sequence, requireNonNull(filesBySequence.get(sequence)), sealAdapter));
     }
 
     /** Waits until the remaining number of files is durable, then commits all files. */
     private Behavior<Command> receiving(int remainingFiles) {
         if (remainingFiles <= 0) {
-            store.tell(new Commit(id, incomplete, commitAdapter));
+            store.tell(new Commit(id, summary.incomplete(), summary.selection(), commitAdapter));
             return committing();
         }
         return Behaviors.receive(Command.class)
@@ -116,29 +150,37 @@ final class ReceiveTask {
     }
 
     private Behavior<Command> onArrived(Arrived file) {
-        if (headersBySequence.putIfAbsent(file.sequence(), file.header()) != null) {
+        if (filesBySequence.putIfAbsent(file.sequence(), file.header().toFile(id.table())) != null) {
             return rejectUnexpectedFile(file);
         }
-        var header = file.header();
         Probe.FILE_RECEIVED.reach();
-        store.tell(new Seal(
-                id, file.sequence(), Coverage.of(header.sections()), SizedData.decode(header.data()), sealAdapter));
+        seal(file.sequence());
         return Behaviors.same();
     }
 
     private Behavior<Command> onDurable(int sequence, int remainingFiles) {
-        var header = headersBySequence.get(sequence);
-        if (header == null) {
+        var file = filesBySequence.get(sequence);
+        if (file == null) {
             throw new IllegalStateException("file " + sequence + " of " + id + " is durable but never arrived");
         }
+        endVerification(sequence);
         session.tell(new StreamSession.FileReceived(id.table(), sequence));
-        return receiving(remainingFiles - header.components());
+        return receiving(remainingFiles - file.components());
     }
 
-    private Behavior<Command> onRejected(Rejected file) {
-        var header = requireNonNull(headersBySequence.remove(file.sequence()));
-        session.tell(FileReception.newCorruptionReport(
-                id.peer(), id.table(), file.sequence(), header, file.reason(), /* validBytes= */ 0));
+    private Behavior<Command> onRejected(Rejected rejected) {
+        int sequence = rejected.sequence();
+        var file = requireNonNull(filesBySequence.remove(sequence));
+        session.tell(
+                endVerification(sequence)
+                        ? new StreamSession.KeptFileDamaged(id.table(), sequence)
+                        : FileReception.newCorruptionReport(
+                                id.peer(),
+                                id.table(),
+                                sequence,
+                                file.sstable(),
+                                rejected.reason(),
+                                /* validBytes= */ 0));
         return Behaviors.same();
     }
 
@@ -154,7 +196,7 @@ final class ReceiveTask {
 
     private Behavior<Command> onVisible(Visible visible) {
         Assertion.FILES_ARE_COMMITTED_ONCE.require(
-                visible.sstables() <= headersBySequence.size(), "%s has more SSTables than files", id);
+                visible.sstables() <= filesBySequence.size(), "%s has more SSTables than files", id);
         Probe.FILES_ADDED.reach();
         session.tell(new StreamSession.TableReceived(id.table()));
         return Behaviors.stopped();

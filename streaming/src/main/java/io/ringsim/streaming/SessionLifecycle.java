@@ -41,6 +41,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The behavior common to all states of a session: handles messages that can arrive at any time, ends the session, and
@@ -92,6 +93,11 @@ final class SessionLifecycle {
         this.recorder = setup.wire().recorder();
         recorder.exposeTimeout(
                 () -> activityWithoutPeer.isEmpty() ? timeouts.predict(content.usesDataChannel()) : nextTimeout());
+        var system = context.getSystem();
+        setup.wire()
+                .numbers()
+                .onProbesNeeded(() -> system.scheduler()
+                        .scheduleOnce(MessageNumbers.PROBE_DELAY, this::probeUnlessEnded, system.executionContext()));
     }
 
     /** Moves the session to the given state and reports the change. Does nothing if the session is in that state. */
@@ -125,6 +131,13 @@ final class SessionLifecycle {
                         stop -> fail(FailureCause.SHUTDOWN, setup.wire().self() + " is shutting down"));
     }
 
+    /** Runs on any thread. */
+    private void probeUnlessEnded() {
+        if (!recorder.record().hasEnded()) {
+            setup.wire().probe(setup.id());
+        }
+    }
+
     private Behavior<Command> onKeepAlive(KeepAlive keepAlive) {
         peerPause = keepAlive.pause();
         return Behaviors.same();
@@ -154,8 +167,8 @@ final class SessionLifecycle {
     }
 
     /** Starts a state in which the peer does not know the session yet. */
-    BehaviorBuilder<Command> unconnected() {
-        return withoutPeer(Behaviors.receive(Command.class), "selecting files");
+    BehaviorBuilder<Command> unconnected(String activity) {
+        return withoutPeer(Behaviors.receive(Command.class), activity);
     }
 
     /**
@@ -304,10 +317,11 @@ final class SessionLifecycle {
         if (!Assertion.SENDER_AWAITS_COMPLETE.check(isConfirmed, "%s has not completed", setup.peer())) {
             return fail("internal error: the peer has not completed");
         }
+        setup.wire().probe(setup.id()); // nothing else would reveal the loss of this end's Complete
         return end(Optional.empty());
     }
 
-    private Behavior<Command> fail(String reason) {
+    Behavior<Command> fail(String reason) {
         return fail(FailureCause.OTHER, reason);
     }
 
@@ -315,6 +329,14 @@ final class SessionLifecycle {
     Behavior<Command> fail(FailureCause cause, String reason) {
         setup.wire().send(new SessionFailed(setup.id(), cause, reason));
         return failLocally(setup.wire().self(), cause, reason);
+    }
+
+    /** Fails a successor whose plan is older than the ring that this node knows. */
+    Behavior<Command> rejectOutdated() {
+        Probe.SESSION_NOT_REPLACED_ON_NEW_RING.reach();
+        return fail(
+                FailureCause.NOT_A_REPLICA,
+                setup.wire().self() + " knows a newer ring than the plan's, so the session cannot continue");
     }
 
     /** Fails the session with a reason that names the node's policy plug-in. */
@@ -361,7 +383,7 @@ final class SessionLifecycle {
         content.close();
         boolean isCorrupt = failure.map(Failure::cause).equals(Optional.of(FailureCause.CORRUPT_TRANSFER));
         setup.store().tell(new StreamStore.ReleaseAll(selectionId, isCorrupt));
-        setup.store().tell(new StreamStore.Abort(id.plan(), setup.peer(), id.index(), failure.isEmpty()));
+        setup.store().tell(new StreamStore.Abort(setup.receiving(), failure.isEmpty(), recorder.takeUnfinished()));
         setup.owner()
                 .tell(new Ended(
                         id, new SessionEnded(recorder.record(), transfers, failure.isEmpty() ? missing : List.of())));
@@ -375,20 +397,40 @@ final class SessionLifecycle {
                 .build();
     }
 
-    /** Records the totals of both directions, against which {@link #complete} checks the files. */
-    void recordTotals(List<Summary> outgoing, List<Summary> incoming) {
+    /**
+     * Records the totals of both directions, against which {@link #complete} checks the files.
+     *
+     * @param committed the incomplete ranges of the tables that the predecessors have committed
+     */
+    void recordTotals(List<Summary> outgoing, List<Summary> incoming, SortedMap<TableId, List<TokenRange>> committed) {
         recorder.update(Direction.SENT, side -> Sides.withTotals(side, outgoing));
         recorder.update(Direction.RECEIVED, side -> Sides.withTotals(side, incoming));
-        missing = incoming.stream()
-                .filter(Summary::isIncomplete)
-                .map(this::missingOf)
+        var ranges = new TreeMap<TableId, List<TokenRange>>();
+        incoming.forEach(summary -> ranges.put(summary.table(), summary.incomplete()));
+        ranges.putAll(committed);
+        missing = ranges.entrySet().stream()
+                .filter(table -> !table.getValue().isEmpty())
+                .map(table -> missingOf(table.getKey(), table.getValue()))
                 .toList();
     }
 
-    private MissingData missingOf(Summary summary) {
-        var reason = "its source " + setup.peer() + " lacks data of " + summary.table()
+    /** Records the files of one table that the receiver has kept, in the order of their sequence numbers. */
+    void recordReused(Direction direction, List<ReusedFile> files) {
+        for (int sequence = 0; sequence < files.size(); sequence++) {
+            recorder.onReused(direction, sequence, files.get(sequence));
+            (files.get(sequence).isWhole() ? Probe.FILE_REUSED : Probe.FILE_CONTINUED).reach();
+        }
+        if (!files.isEmpty()) {
+            timeouts.allowVerification(() -> Math.max(
+                    Sides.largestUnverified(recorder.side(Direction.SENT)),
+                    Sides.largestUnverified(recorder.side(Direction.RECEIVED))));
+        }
+    }
+
+    private MissingData missingOf(TableId table, List<TokenRange> ranges) {
+        var reason = "its source " + setup.peer() + " lacks data of " + table
                 + " there, so both reject reads of those keys until a repair";
-        return new MissingData(setup.wire().self(), summary.table().keyspace(), summary.incomplete(), reason);
+        return new MissingData(setup.wire().self(), table.keyspace(), ranges, reason);
     }
 
     void reportPrepared() {

@@ -22,6 +22,7 @@ import org.apiguardian.api.API;
  * @param file the sequence number of the file within its table and session; present for a File, a Retry and a Received
  * @param bytes the size of the announced files of a Prepare, or of the file of a File; otherwise 0
  * @param failure why the session has failed; empty unless the type is {@link Type#SESSION_FAILED}
+ * @param attempt the number of broken sessions with the same plan and index that this session succeeds
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record SessionMessage(
@@ -34,7 +35,23 @@ public record SessionMessage(
         List<String> tables,
         OptionalInt file,
         long bytes,
-        String failure) {
+        String failure,
+        int attempt) {
+    /** Creates the description for a session that succeeds no other. */
+    public SessionMessage(
+            NodeId node,
+            NodeId peer,
+            Direction direction,
+            String plan,
+            int session,
+            Type type,
+            List<String> tables,
+            OptionalInt file,
+            long bytes,
+            String failure) {
+        this(node, peer, direction, plan, session, type, tables, file, bytes, failure, /* attempt= */ 0);
+    }
+
     /** The types of messages, and the two outcomes. The other stream protocols of Cassandra report their equivalents under the same names. */
     public enum Type {
         /** Announces the tables of which the sender will send files. There are none if it only requests ranges. */
@@ -85,7 +102,8 @@ public record SessionMessage(
                 tables,
                 body.file(),
                 body.bytes(),
-                failure);
+                failure,
+                end.attempt());
     }
 
     /** The components that depend on the type of the message. */

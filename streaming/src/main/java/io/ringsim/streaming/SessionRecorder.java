@@ -8,9 +8,14 @@ import io.ringsim.spi.SessionRecord;
 import io.ringsim.spi.SessionRecord.Failure;
 import io.ringsim.spi.SessionRecord.Side;
 import io.ringsim.spi.SessionRecord.State;
+import io.ringsim.storage.StreamStore;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.File;
+import io.ringsim.streaming.StreamMessage.FileHeader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,9 +38,13 @@ public final class SessionRecorder {
     private Supplier<Optional<SessionTimeout>> nextTimeout = Optional::empty;
     private @Nullable SessionRecord finalRecord;
     private boolean isFailedByPolicy;
+    private boolean keepsFiles;
+
+    /** The headers of the incoming files that are not durable, if the session keeps its files. */
+    private final Map<Map.Entry<TableId, Integer>, FileHeader> unfinished = new LinkedHashMap<>();
 
     SessionRecorder(SessionId session, NodeId self, NodeId peer, Consumer<SessionMessage> watcher) {
-        this.id = new SessionRecord.Id(session.plan(), session.initiator(), session.index(), self, peer);
+        this.id = session.endAt(self, peer);
         this.watcher = watcher;
     }
 
@@ -45,7 +54,7 @@ public final class SessionRecorder {
     }
 
     private SessionRecord newRecord(State newState, Optional<Failure> failure) {
-        return new SessionRecord(id, newState, isSelectingFiles, sent, received, failure);
+        return new SessionRecord(id, newState, isSelectingFiles, sent, received, failure, keepsFiles);
     }
 
     /**
@@ -63,6 +72,33 @@ public final class SessionRecorder {
 
     synchronized void markFailedByPolicy() {
         isFailedByPolicy = finalRecord == null;
+    }
+
+    synchronized void markKeepingFiles() {
+        keepsFiles = true;
+    }
+
+    synchronized void onReused(Direction direction, int sequence, ReusedFile reused) {
+        update(direction, side -> Sides.withReused(side, sequence, reused));
+        if (direction == Direction.RECEIVED) {
+            unfinished.put(Map.entry(reused.file().table(), sequence), FileHeader.of(reused.file()));
+        }
+    }
+
+    synchronized void onOutcome(Direction direction, TableId table, int sequence, SessionRecord.Outcome outcome) {
+        update(direction, side -> Sides.withOutcome(side, table, sequence, outcome));
+        if (direction == Direction.RECEIVED && outcome == SessionRecord.Outcome.DURABLE) {
+            unfinished.remove(Map.entry(table, sequence));
+        }
+    }
+
+    /** Removes and returns the incoming files that have started and are not durable. */
+    synchronized List<StreamStore.Unfinished> takeUnfinished() {
+        var files = new ArrayList<StreamStore.Unfinished>();
+        unfinished.forEach(
+                (file, header) -> files.add(new StreamStore.Unfinished(file.getValue(), header.toFile(file.getKey()))));
+        unfinished.clear();
+        return files;
     }
 
     synchronized void exposeTimeout(Supplier<SessionTimeout> timeout) {
@@ -104,6 +140,9 @@ public final class SessionRecorder {
             onContent(direction, chunk.table(), chunk.sequence(), chunk.offset(), chunk.length());
         } else if (message instanceof File file) {
             update(direction, side -> Sides.withAttempt(side, file));
+            if (keepsFiles && direction == Direction.RECEIVED && !file.header().isEmpty()) {
+                unfinished.put(Map.entry(file.table(), file.sequence()), file.header());
+            }
         }
         boolean isOpen = finalRecord == null;
         if (isOpen) {

@@ -157,7 +157,7 @@ final class SessionStreams {
     }
 
     ReceiveId receiveId(File file) {
-        return new ReceiveId(id.plan(), wire.peer(), id.index(), file.table());
+        return new ReceiveId(id.receivingFrom(wire.peer()), file.table());
     }
 
     /** Completes before the streams are stopped, so that a dependent action can unblock them. */

@@ -9,14 +9,19 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /** Tracks when a session last received a message and last made progress, and detects timeouts. */
 final class SessionTimeouts {
     /** Keeps a short socket timeout from failing a session whose next chunk waits for the throttle. */
     private static final Duration IDLE_TIME_MIN = Duration.ofMinutes(10);
 
+    /** The lowest speed, in bytes per second, that is expected of the verification of a kept file. It reports no progress. */
+    private static final long VERIFICATION_RATE_MIN = 10 << 20;
+
     private final Clock clock;
     private final StreamingSettings settings;
+    private LongSupplier largestUnverified = () -> 0;
     private long lastMessageNanos;
     private long lastProgressNanos;
     private OptionalLong pausedAtNanos = OptionalLong.empty();
@@ -25,6 +30,11 @@ final class SessionTimeouts {
         this.clock = clock;
         this.settings = settings;
         recordProgress();
+    }
+
+    /** Extends the time without content by the verification of a kept file, whose size the supplier returns. */
+    void allowVerification(LongSupplier largestFileBytes) {
+        largestUnverified = largestFileBytes;
     }
 
     void recordMessage() {
@@ -74,8 +84,13 @@ final class SessionTimeouts {
         }
         if (usesDataChannel || settings.failsIdleSessions()) {
             var idleLimit = usesDataChannel ? limit : Collections.max(List.of(limit, IDLE_TIME_MIN));
-            var reason = "no content transferred for " + describe(idleLimit);
-            running.add(new SessionTimeout(remaining(lastProgressNanos, idleLimit), FailureCause.STALLED, reason));
+            var verification = Duration.ofSeconds(largestUnverified.getAsLong() / VERIFICATION_RATE_MIN);
+            var reason = "no content transferred for " + describe(idleLimit)
+                    + (verification.isZero()
+                            ? ""
+                            : ", and " + Amounts.duration(verification) + " more to verify a kept file");
+            running.add(new SessionTimeout(
+                    remaining(lastProgressNanos, idleLimit.plus(verification)), FailureCause.STALLED, reason));
         }
         pausedAtNanos.ifPresent(since -> running.add(new SessionTimeout(
                 remaining(since, limit), FailureCause.STALLED, "no content sent for " + describe(limit))));

@@ -16,7 +16,49 @@ final class Sides {
     static Side withTotals(Side side, List<StreamMessage.Summary> summaries) {
         int files = summaries.stream().mapToInt(StreamMessage.Summary::files).sum();
         long bytes = summaries.stream().mapToLong(StreamMessage.Summary::bytes).sum();
-        return new Side(files, bytes, side.bytes(), side.progressBytes(), side.retries(), side.files());
+        var skipped =
+                summaries.stream().filter(StreamMessage.Summary::isCommitted).toList();
+        int skippedFiles =
+                skipped.stream().mapToInt(StreamMessage.Summary::files).sum();
+        long skippedBytes =
+                skipped.stream().mapToLong(StreamMessage.Summary::bytes).sum();
+        return new Side(
+                files,
+                bytes,
+                side.bytes(),
+                side.progressBytes() + skippedBytes,
+                side.retries(),
+                side.files(),
+                skippedFiles,
+                skippedBytes);
+    }
+
+    /** Adds a file of which the receiver has kept a part or all. It has had no attempt in this session. */
+    static Side withReused(Side side, int sequence, ReusedFile reused) {
+        var file = reused.file();
+        var outcome = reused.isWhole() ? Outcome.TRANSFERRED : Outcome.IN_TRANSIT;
+        return withFile(
+                side,
+                Optional.empty(),
+                new File(
+                        file.table().toString(),
+                        sequence,
+                        file.sstable(),
+                        file.components(),
+                        file.bytes(),
+                        reused.offset(),
+                        /* attempts= */ 0,
+                        outcome,
+                        reused.offset()));
+    }
+
+    /** Returns the size of the largest reused file whose checksums the receiver has yet to verify, or 0. */
+    static long largestUnverified(Side side) {
+        return side.files().stream()
+                .filter(file -> file.attempts() == 0 && file.outcome() == Outcome.TRANSFERRED)
+                .mapToLong(File::bytes)
+                .max()
+                .orElse(0);
     }
 
     /** Describes a file that has yet to be sent. */
@@ -44,7 +86,8 @@ final class Sides {
                 header.bytes(),
                 start.offset(),
                 previous.map(File::attempts).orElse(0) + 1,
-                Outcome.IN_TRANSIT);
+                Outcome.IN_TRANSIT,
+                Math.min(start.offset(), previous.map(File::reusedBytes).orElse(0L)));
         return withFile(side, previous, file);
     }
 
@@ -61,7 +104,12 @@ final class Sides {
     }
 
     static Side withOutcome(Side side, TableId table, int sequence, Outcome outcome) {
-        var counted = plus(side, /* bytes= */ 0, outcome == Outcome.RETRY_REQUESTED ? 1 : 0);
+        // A kept file that is damaged on the disk is sent for the first time, which is no retry.
+        boolean isRetry = outcome == Outcome.RETRY_REQUESTED
+                && find(side, table, sequence)
+                        .filter(file -> file.attempts() == 0)
+                        .isEmpty();
+        var counted = plus(side, /* bytes= */ 0, isRetry ? 1 : 0);
         return change(
                 counted,
                 table,
@@ -94,7 +142,15 @@ final class Sides {
     }
 
     private static Side withFiles(Side side, List<File> files, long progressBytes) {
-        return new Side(side.totalFiles(), side.totalBytes(), side.bytes(), progressBytes, side.retries(), files);
+        return new Side(
+                side.totalFiles(),
+                side.totalBytes(),
+                side.bytes(),
+                progressBytes,
+                side.retries(),
+                files,
+                side.skippedFiles(),
+                side.skippedBytes());
     }
 
     static Side plus(Side side, long bytes, int retries) {
@@ -104,7 +160,9 @@ final class Sides {
                 side.bytes() + bytes,
                 side.progressBytes(),
                 side.retries() + retries,
-                side.files());
+                side.files(),
+                side.skippedFiles(),
+                side.skippedBytes());
     }
 
     private static File copy(File file, long position, Outcome outcome) {
@@ -116,6 +174,7 @@ final class Sides {
                 file.bytes(),
                 position,
                 file.attempts(),
-                outcome);
+                outcome,
+                file.reusedBytes());
     }
 }

@@ -6,8 +6,12 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.FileIdentity;
 import io.ringsim.storage.SizedData;
+import io.ringsim.storage.StreamableFile;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A message between the two ends of a stream session. The messages are those of Cassandra 2.1, plus those of 4.1 and
@@ -55,16 +59,74 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      * Opens one of the session's two connections. The first StreamInit creates the follower.
      *
      * @param forOutgoing whether the follower sends on this connection; the initiator opens that connection first
+     * @param terms present if the receiving ends keep their files and reuse kept ones
      */
-    record StreamInit(SessionId session, String operation, boolean forOutgoing) implements Opening {
+    record StreamInit(SessionId session, String operation, boolean forOutgoing, Optional<Terms> terms)
+            implements Opening {
+        public StreamInit(SessionId session, String operation, boolean forOutgoing) {
+            this(session, operation, forOutgoing, Optional.empty());
+        }
+
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + 1L + operation.length();
+            return HEADER_BYTES
+                    + 1L
+                    + operation.length()
+                    + terms.map(known -> bytesOf(known.offers())).orElse(0L);
         }
     }
 
+    /**
+     * What a follower needs to know to continue earlier sessions.
+     *
+     * @param ringVersion the version of the ring for which the plan was made
+     * @param retries the retries that the follower has asked for in the session's predecessors
+     * @param offers the ranges that the initiator will send, whose {@link Kept} it awaits; empty if it has no files
+     * @param tables the names of the only tables that it sends; empty for all
+     */
+    record Terms(int ringVersion, int retries, List<KeyspaceRanges> offers, List<TableId> tables) {}
+
+    /**
+     * What a receiver has of its peer's files in the session's ranges.
+     *
+     * @param committed the tables that the receiver's process has committed in the session's predecessors
+     */
+    record Holdings(List<Held> files, List<TableId> committed) {
+        static final Holdings NONE = new Holdings(List.of(), List.of());
+
+        public boolean isEmpty() {
+            return files.isEmpty() && committed.isEmpty();
+        }
+
+        long wireBytes() {
+            return (long) (FileIdentity.BYTES + Long.BYTES) * files.size() + (long) FILE_ID_BYTES * committed.size();
+        }
+    }
+
+    /** A kept file, of which the receiver has this many leading bytes. */
+    record Held(FileIdentity identity, long bytes) {}
+
+    /** Answers the offers of a {@link StreamInit}. An initiator sends its own holdings in its {@link Prepare}. */
+    record Kept(SessionId session, Holdings holdings) implements StreamMessage {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES + holdings.wireBytes();
+        }
+    }
+
+    /** Reports that the operation of a failed session is over, so that the follower deletes the initiator's kept files. */
+    record DiscardKept(SessionId session) implements StreamMessage {}
+
+    private static long bytesOf(List<KeyspaceRanges> requests) {
+        return requests.stream()
+                .mapToLong(request -> request.keyspace().length()
+                        + Prepare.REQUEST_BYTES
+                        + (long) RANGE_BYTES * request.ranges().size())
+                .sum();
+    }
+
     /** Lists the ranges that the sender requests and the files that it will send. */
-    record Prepare(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries)
+    record Prepare(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries, Holdings holdings)
             implements StreamMessage, Announcement {
         private static final int LIST_LENGTHS_BYTES = 2 * Integer.BYTES;
 
@@ -74,6 +136,10 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         /** The size of a summary: table id, number of files and total size. */
         private static final long SUMMARY_BYTES = 28;
 
+        public Prepare(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries) {
+            this(session, requests, summaries, Holdings.NONE);
+        }
+
         public Prepare {
             requests = List.copyOf(requests);
             summaries = List.copyOf(summaries);
@@ -81,15 +147,11 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
         @Override
         public long wireBytes() {
-            long bytes = HEADER_BYTES + LIST_LENGTHS_BYTES;
-            for (var request : requests) {
-                bytes += request.keyspace().length()
-                        + REQUEST_BYTES
-                        + (long) RANGE_BYTES * request.ranges().size();
-            }
+            long bytes = HEADER_BYTES + LIST_LENGTHS_BYTES + bytesOf(requests) + holdings.wireBytes();
             for (var summary : summaries) {
                 bytes += SUMMARY_BYTES
-                        + (long) RANGE_BYTES * summary.incomplete().size();
+                        + (long) RANGE_BYTES * summary.incomplete().size()
+                        + (long) FileIdentity.BYTES * summary.reused().size();
             }
             return bytes;
         }
@@ -198,10 +260,34 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      *
      * @param stored the estimated size of the files on the receiver's disk
      * @param incomplete the requested ranges in which that end lacks data of the table
+     * @param selection the {@linkplain FileIdentity#sum sum} of the files, against which the receiver checks its commit
+     * @param reused those of the files that the receiver holds. They have the first sequence numbers, and only their rest is sent
+     * @param isCommitted whether the table is skipped, because the receiver has committed it in a predecessor
      */
-    record Summary(TableId table, int files, long bytes, long stored, List<TokenRange> incomplete) {
+    record Summary(
+            TableId table,
+            int files,
+            long bytes,
+            long stored,
+            List<TokenRange> incomplete,
+            FileIdentity selection,
+            List<FileIdentity> reused,
+            boolean isCommitted) {
         public Summary(TableId table, int files, long bytes) {
-            this(table, files, bytes, bytes, List.of());
+            this(table, files, bytes, bytes, List.of(), FileIdentity.ZERO, List.of(), /* isCommitted= */ false);
+        }
+
+        Summary withReused(List<FileIdentity> identities) {
+            return new Summary(table, files, bytes, stored, incomplete, selection, identities, isCommitted);
+        }
+
+        Summary asCommitted() {
+            return new Summary(table, files, bytes, stored, List.of(), selection, List.of(), /* isCommitted= */ true);
+        }
+
+        /** Returns whether the receiver needs a task for the table. */
+        boolean needsCommit() {
+            return !isCommitted && (files > 0 || isIncomplete());
         }
 
         boolean isIncomplete() {
@@ -243,10 +329,27 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
             long bytes,
             long stored,
             int components,
-            List<SizedData.EncodedPiece> data) {
-        /** Creates the header of a file with real content. */
-        public FileHeader(String sstable, List<TokenRange> sections, long bytes, long stored, int components) {
-            this(sstable, sections, bytes, stored, components, List.of());
+            List<SizedData.EncodedPiece> data,
+            FileIdentity identity) {
+        static FileHeader of(StreamableFile file) {
+            return new FileHeader(
+                    file.sstable(),
+                    file.sections().ranges(),
+                    file.bytes(),
+                    file.stored(),
+                    file.components(),
+                    file.data().encode(),
+                    file.identity());
+        }
+
+        /** Returns the file that the header describes. Throws {@link IllegalArgumentException} if it {@link #isEmpty}. */
+        StreamableFile toFile(TableId table) {
+            return new StreamableFile(
+                    table, sstable, Coverage.of(sections), bytes, stored, components, SizedData.decode(data), identity);
+        }
+
+        boolean isEmpty() {
+            return bytes <= 0 || stored <= 0 || components <= 0;
         }
 
         public FileHeader {
@@ -387,4 +490,61 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      * @param pause the description of the current pause, for the reason of a timeout; empty if there is none
      */
     record KeepAlive(SessionId session, String pause) implements StreamMessage {}
+
+    /**
+     * The envelope that gives a message its place in a lane, so that the receiver notices a loss or a repeat.
+     *
+     * @param number from 1. A {@link KeepAlive} repeats the number of the lane's last message, so its own loss is harmless
+     * @param isProbe whether the message is a keep-alive that serves only to reveal a loss at the end of the lane
+     */
+    record Numbered(Lane lane, long number, boolean isProbe, StreamMessage message) implements StreamMessage {
+        /** The messages of one lane arrive in order. A simulated host sends different lanes by different routes. */
+        public enum Lane {
+            CONTROL,
+            CONTENT,
+            PACED_CREDIT;
+
+            static Lane of(StreamMessage message) {
+                if (message instanceof File || message instanceof Chunk) {
+                    return CONTENT;
+                }
+                return message.hasArrived() ? PACED_CREDIT : CONTROL;
+            }
+        }
+
+        @Override
+        public SessionId session() {
+            return message.session();
+        }
+
+        @Override
+        public StreamMessage payload() {
+            return message;
+        }
+
+        @Override
+        public long wireBytes() {
+            return message.wireBytes();
+        }
+
+        @Override
+        public long pacedBytes() {
+            return message.pacedBytes();
+        }
+
+        @Override
+        public boolean hasArrived() {
+            return message.hasArrived();
+        }
+
+        @Override
+        public Numbered garbled() {
+            return new Numbered(lane, number, isProbe, (StreamMessage) message.garbled());
+        }
+
+        @Override
+        public String kind() {
+            return message.kind();
+        }
+    }
 }

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
@@ -21,6 +22,7 @@ import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.spi.SessionRecord.Outcome;
 import io.ringsim.spi.SessionRecord.State;
 import io.ringsim.spi.Snapshots;
+import io.ringsim.storage.KeptFile;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.StreamableFile;
@@ -35,12 +37,14 @@ import io.ringsim.streaming.StreamMessage.Retry;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
 import io.ringsim.streaming.StreamMessage.Summary;
+import io.ringsim.streaming.StreamMessage.Terms;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -64,7 +68,7 @@ import java.util.function.Supplier;
  *
  * <p>The session <i>fails</i> if the peer sends {@link SessionFailed}, the connection is lost, a timeout expires, the
  * disk fails, the owner cancels, or the node stops. Only the first outcome counts. The session then releases its
- * SSTable references, discards partly received files, notifies the peer unless the peer reported the failure or is
+ * SSTable references, discards or {@linkplain Resumption keeps} its uncommitted files, notifies the peer unless the peer reported the failure or is
  * unreachable, and sends {@link Ended} to its owner exactly once. It ignores further messages until the owner stops it.
  */
 final class StreamSession implements Handshake.Session {
@@ -76,6 +80,11 @@ final class StreamSession implements Handshake.Session {
     /** The files that the store selected for sending, as in {@link StreamStore.Selected}. */
     record FilesSelected(List<StreamableFile> files, SortedMap<TableId, List<TokenRange>> incomplete)
             implements Local {}
+
+    record KeptListed(StreamStore.Kept kept) implements Local {}
+
+    /** Signals that a kept file has failed its checksums, and that the store has deleted it. */
+    record KeptFileDamaged(TableId table, int sequence) implements Local {}
 
     record ConnectionLost(String reason) implements Local {}
 
@@ -154,6 +163,7 @@ final class StreamSession implements Handshake.Session {
      *
      * @param isOwned tests whether this node owns the ranges or has them pending, and may therefore send or receive them
      * @param stepObserver receives the state changes and task results of this end
+     * @param ringVersion returns the version of the newest ring that the node knows
      */
     record Setup(
             SessionId id,
@@ -166,9 +176,18 @@ final class StreamSession implements Handshake.Session {
             SessionContent.Factory contentFactory,
             Predicate<KeyspaceRanges> isOwned,
             ActorRef<? super Report> owner,
-            BiConsumer<SessionStep, SessionRecorder> stepObserver) {
+            BiConsumer<SessionStep, SessionRecorder> stepObserver,
+            IntSupplier ringVersion) {
         NodeId peer() {
             return wire.peer();
+        }
+
+        ReceiveId.Session receiving() {
+            return id.receivingFrom(peer());
+        }
+
+        boolean isRepair() {
+            return operation.equals(RangeStreamer.REPAIR);
         }
 
         /** Returns the given ranges that this node neither owns nor has pending. */
@@ -184,6 +203,7 @@ final class StreamSession implements Handshake.Session {
     private final SessionLifecycle lifecycle;
     private final PolicyCalls policyCalls;
     private final SessionRecorder recorder;
+    private final Resumption resumption;
     private final Handshake handshake;
     private final boolean isInitiator;
     /** The id under which the store holds references to the outgoing SSTables. */
@@ -209,27 +229,32 @@ final class StreamSession implements Handshake.Session {
         this.selectionId = setup.id().selectionFor(setup.peer());
         this.content = setup.contentFactory().open(context, setup.id(), setup.wire(), selectionId);
         this.lifecycle = new SessionLifecycle(context, setup, transfers, content, selectionId);
+        this.resumption = new Resumption(context, setup);
         this.policyCalls = new PolicyCalls(context, setup, lifecycle);
         lifecycle.report(SessionStep.Type.INITIALIZED, isInitiator ? "initiator" : "follower");
         if (!requests.isEmpty()) {
             // Notify the store now, and not when the peer's Prepare arrives, because by then the peer has already
             // selected its files.
-            setup.store()
-                    .tell(new StreamStore.Expect(
-                            setup.id().plan(), setup.peer(), setup.id().index()));
+            setup.store().tell(new StreamStore.Expect(setup.receiving()));
         }
         this.handshake = switch (protocol()) {
             case V0_6 -> new InitiateHandshake(setup, lifecycle, this);
-            case V2_1 -> new PrepareHandshake(setup, lifecycle, this);
+            case V2_1 -> new PrepareHandshake(setup, lifecycle, this, resumption);
             case V4_1 -> new SynAckHandshake(setup, lifecycle, this);
         };
     }
 
     /** Creates the initiator of one session of a plan. */
-    static Behavior<Command> initiate(Setup setup, StreamPlan.Session plan, RangeStreamer.Stream stream) {
+    static Behavior<Command> initiate(
+            Setup setup, StreamPlan.Session plan, RangeStreamer.Stream stream, Succession earlier) {
         return withTicks(setup, context -> {
             var session = new StreamSession(context, setup, /* isInitiator= */ true, plan.requests(), plan.transfers());
             session.acceptsIncomplete = stream.acceptsIncomplete();
+            if (setup.settings().resumesStreams()) {
+                var terms = new Terms(
+                        stream.ringVersion().orElse(0), earlier.sentRetries(), plan.offers(), stream.tables());
+                session.resumption.accept(terms, earlier.receivedRetries());
+            }
             return plan.offers().isEmpty()
                     ? session.connect(List.of())
                     : session.selectOffers(plan.offers(), stream.snapshot(), stream.tables());
@@ -262,7 +287,7 @@ final class StreamSession implements Handshake.Session {
     /** Waits for the store to select the files that the initiator will send. */
     private Behavior<Command> selecting() {
         return lifecycle
-                .unconnected()
+                .unconnected("selecting files")
                 .onMessage(FilesSelected.class, selected -> connect(lifecycle.onSelected(selected)))
                 .onAnyMessage(message -> lifecycle.onUnexpected(message, "selecting files"))
                 .build();
@@ -270,6 +295,9 @@ final class StreamSession implements Handshake.Session {
 
     private Behavior<Command> connect(List<StreamableFile> files) {
         lifecycle.recordProgress();
+        if (resumption.isOutdated()) {
+            return lifecycle.rejectOutdated();
+        }
         var offered = lifecycle.summaries(files);
         if (offered.stream().anyMatch(Summary::isIncomplete)) {
             return lifecycle.rejectIncomplete(setup.wire().self(), offered);
@@ -282,12 +310,22 @@ final class StreamSession implements Handshake.Session {
         if (!acceptsIncomplete && incoming.stream().anyMatch(Summary::isIncomplete)) {
             return lifecycle.rejectIncomplete(setup.peer(), incoming);
         }
+        if (resumption.isOutdated()) {
+            return lifecycle.rejectOutdated();
+        } else if (!resumption.holdsAllReused(incoming)) {
+            return lifecycle.fail(setup.peer() + " left out a file or a table that this node has not listed");
+        }
         lifecycle.enter(State.STREAMING);
-        lifecycle.recordTotals(OpenTasks.summaries(files), incoming);
-        var outgoing = OpenTasks.byTable(files);
-        var tasks = spawnTasks(List.copyOf(outgoing.keySet()), incoming);
-        if (!outgoing.isEmpty()) {
-            policyCalls.ask(() -> order(outgoing), ordered -> onOrdered(ordered, tasks));
+        var outgoing = resumption.planOf(files);
+        lifecycle.recordTotals(outgoing.annotate(OpenTasks.summaries(files)), incoming, resumption.committed());
+        resumption.deleteUnselected(incoming);
+        Probe.COMMITTED_TABLE_SKIPPED.reachIf(!outgoing.skipped().isEmpty());
+        outgoing.skipped()
+                .forEach(
+                        file -> setup.store().tell(new StreamStore.Release(selectionId, file.table(), file.sstable())));
+        var tasks = spawnTasks(outgoing, incoming);
+        if (!outgoing.fresh().isEmpty()) {
+            policyCalls.ask(() -> order(outgoing.fresh()), ordered -> onOrdered(ordered, tasks));
         }
         lifecycle.reportPrepared();
         return advance(tasks, /* hasPeerCompleted= */ false);
@@ -295,7 +333,8 @@ final class StreamSession implements Handshake.Session {
 
     private SortedMap<TableId, List<StreamableFile>> order(SortedMap<TableId, List<StreamableFile>> outgoing) {
         var ordered = new TreeMap<>(outgoing);
-        ordered.replaceAll((table, files) -> setup.policy().order(files, recorder.record()));
+        ordered.replaceAll(
+                (table, files) -> files.isEmpty() ? files : setup.policy().order(files, recorder.record()));
         return ordered;
     }
 
@@ -318,40 +357,51 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** Spawns one task per table and direction. The store is prepared before the peer gets any credit. */
-    private OpenTasks spawnTasks(List<TableId> outgoing, List<Summary> incoming) {
+    private OpenTasks spawnTasks(SendPlan outgoing, List<Summary> incoming) {
         var tasks = OpenTasks.NONE;
         for (var summary : incoming) {
-            if (summary.files() > 0 || summary.isIncomplete()) {
+            if (summary.needsCommit()) {
                 tasks = tasks.withReceiver(
                         summary.table(),
                         spawnReceiver(summary, tasks.receiving().size()));
             }
         }
         var withFiles = incoming.stream()
-                .filter(summary -> summary.files() > 0)
+                .filter(summary -> summary.needsCommit() && summary.files() > 0)
                 .map(Summary::table)
                 .toList();
-        content.begin(outgoing, withFiles);
-        for (var table : outgoing) {
-            tasks = tasks.withSender(table, spawnSender(table, tasks.sending().size()));
+        content.begin(List.copyOf(outgoing.fresh().keySet()), withFiles);
+        for (var table : outgoing.fresh().keySet()) {
+            tasks = tasks.withSender(
+                    table,
+                    spawnSender(table, outgoing.reusedOf(table), tasks.sending().size()));
         }
         return tasks;
     }
 
     private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int taskIndex) {
-        var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
+        var id = new ReceiveId(setup.receiving(), summary.table());
         var self = context.getSelf();
         var action = "receive on " + setup.wire().self();
         Consumer<StreamStore.IoFailed> onRejected = failure -> self.tell(ContentFailed.cannot(action, failure));
-        setup.store().tell(new StreamStore.Begin(id, summary.bytes(), summary.stored(), Optional.of(onRejected)));
-        var task = ReceiveTask.create(id, summary.files(), summary.incomplete(), setup.store(), context.getSelf());
+        var kept = resumption.reusedOf(summary);
+        long stored = summary.stored()
+                - kept.stream().mapToLong(KeptFile::storedBytes).sum();
+        setup.store()
+                .tell(new StreamStore.Begin(id, summary.bytes(), stored, Optional.of(onRejected), summary.reused()));
+        var reused = kept.stream()
+                .map(file -> new ReusedFile(file.file(), file.validBytes()))
+                .toList();
+        lifecycle.recordReused(Direction.RECEIVED, reused);
+        var task = ReceiveTask.create(id, summary, reused, setup.store(), context.getSelf());
         return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }
 
-    private ActorRef<TransferTask.Command> spawnSender(TableId table, int taskIndex) {
+    private ActorRef<TransferTask.Command> spawnSender(TableId table, List<ReusedFile> reused, int taskIndex) {
+        lifecycle.recordReused(Direction.SENT, reused);
         var queue = content.queueFor(table);
         var task = TransferTask.create(
-                table, protocol().sendsOneByOne(), queue, setup.store(), selectionId, context.getSelf());
+                table, reused, protocol().sendsOneByOne(), queue, setup.store(), selectionId, context.getSelf());
         return spawn(TransferTask.Command.class, task, "transfer-" + taskIndex);
     }
 
@@ -372,10 +422,6 @@ final class StreamSession implements Handshake.Session {
         return hasPeerCompleted || !protocol().awaitsComplete(isInitiator)
                 ? lifecycle.complete()
                 : waitComplete(tasks, /* hasPeerCompleted= */ false);
-    }
-
-    private boolean isRepair() {
-        return setup.operation().equals(RangeStreamer.REPAIR);
     }
 
     private StreamProtocol protocol() {
@@ -430,6 +476,7 @@ final class StreamSession implements Handshake.Session {
                 .onMessage(FileProgressed.class, this::onFileProgressed)
                 .onMessage(FileArrived.class, arrived -> onFileArrived(arrived, tasks))
                 .onMessage(FileCorrupt.class, this::onFileCorrupt)
+                .onMessage(KeptFileDamaged.class, this::onKeptFileDamaged)
                 .onMessage(RetryDue.class, this::onRetryDue)
                 .onMessageEquals(RateDue.INSTANCE, this::onRateDue)
                 .onMessage(PolicyAnswered.class, policyCalls::onAnswered)
@@ -505,7 +552,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     private Behavior<Command> onRetry(Retry retry, OpenTasks tasks) {
-        recordOutcome(Direction.SENT, retry.table(), retry.sequence(), Outcome.RETRY_REQUESTED);
+        recorder.onOutcome(Direction.SENT, retry.table(), retry.sequence(), Outcome.RETRY_REQUESTED);
         tasks.tellSender(retry.table(), new TransferTask.SendAgain(retry.sequence(), retry.offset()));
         return Behaviors.same();
     }
@@ -527,7 +574,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     private Behavior<Command> onFileCorrupt(FileCorrupt corrupt) {
-        recordOutcome(Direction.RECEIVED, corrupt.table(), corrupt.sequence(), Outcome.CORRUPT);
+        recorder.onOutcome(Direction.RECEIVED, corrupt.table(), corrupt.sequence(), Outcome.CORRUPT);
         lifecycle.report(SessionStep.Type.FILE_CORRUPT, corrupt.table() + " file " + corrupt.sequence());
         if (!protocol().supportsRetries()) {
             var reason =
@@ -535,14 +582,23 @@ final class StreamSession implements Handshake.Session {
             return lifecycle.fail(FailureCause.CORRUPT_TRANSFER, reason);
         }
         return policyCalls.ask(
-                () -> setup.policy().onDamagedFile(corrupt, recorder.record()), response -> respond(corrupt, response));
+                () -> setup.policy().onDamagedFile(corrupt, resumption.withInheritedRetries(recorder.record())),
+                response -> respond(corrupt, response));
+    }
+
+    /** Asks for the whole file. The policy has no say, because no transfer has failed. */
+    private Behavior<Command> onKeptFileDamaged(KeptFileDamaged file) {
+        recorder.onOutcome(Direction.RECEIVED, file.table(), file.sequence(), Outcome.RETRY_REQUESTED);
+        lifecycle.recordProgress();
+        setup.wire().send(new Retry(setup.id(), file.table(), file.sequence(), /* offset= */ 0));
+        return Behaviors.same();
     }
 
     private Behavior<Command> respond(FileCorrupt corrupt, StreamPolicy.Response response) {
         if (response.failure().isPresent()) {
             return giveUp(corrupt, response.failure().get());
         }
-        recordOutcome(Direction.RECEIVED, corrupt.table(), corrupt.sequence(), Outcome.RETRY_REQUESTED);
+        recorder.onOutcome(Direction.RECEIVED, corrupt.table(), corrupt.sequence(), Outcome.RETRY_REQUESTED);
         long offset = response.resumes() ? corrupt.validBytes() : 0;
         var retry = new RetryDue(protocol().newRetryRequest(setup.id(), corrupt.table(), corrupt.sequence(), offset));
         if (response.delay().isZero()) {
@@ -588,21 +644,17 @@ final class StreamSession implements Handshake.Session {
     }
 
     private Behavior<Command> onFileSent(FileSent file) {
-        recordOutcome(Direction.SENT, file.table(), file.sequence(), Outcome.DURABLE);
+        recorder.onOutcome(Direction.SENT, file.table(), file.sequence(), Outcome.DURABLE);
         lifecycle.reportProgress(Direction.SENT, file.table(), file.sequence());
         return Behaviors.same();
     }
 
     private Behavior<Command> onFileReceived(FileReceived file, OpenTasks tasks, boolean hasPeerCompleted) {
-        recordOutcome(Direction.RECEIVED, file.table(), file.sequence(), Outcome.DURABLE);
+        recorder.onOutcome(Direction.RECEIVED, file.table(), file.sequence(), Outcome.DURABLE);
         setup.wire().send(protocol().newAcknowledgement(setup.id(), file.table(), file.sequence()));
         lifecycle.reportProgress(Direction.RECEIVED, file.table(), file.sequence());
         // After the last acknowledgement, the peer may end its session, which needs other handlers.
         return awaitingTasks(tasks, hasPeerCompleted);
-    }
-
-    private void recordOutcome(Direction direction, TableId table, int sequence, Outcome outcome) {
-        recorder.update(direction, side -> Sides.withOutcome(side, table, sequence, outcome));
     }
 
     /** Returns the state for a session that still has unfinished tasks. */
@@ -618,7 +670,7 @@ final class StreamSession implements Handshake.Session {
     private void select(List<KeyspaceRanges> ranges, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
         recorder.setSelectingFiles(true);
         var replyTo = context.messageAdapter(StreamStore.SelectOutcome.class, StreamSession::fromSelectOutcome);
-        Optional<NodeId> repairPeer = isRepair() ? Optional.of(setup.peer()) : Optional.empty();
+        Optional<NodeId> repairPeer = setup.isRepair() ? Optional.of(setup.peer()) : Optional.empty();
         setup.store().tell(new StreamStore.Select(selectionId, ranges, snapshot, repairPeer, tables, replyTo));
     }
 

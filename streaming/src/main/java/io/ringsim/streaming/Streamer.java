@@ -1,5 +1,7 @@
 package io.ringsim.streaming;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -18,16 +20,20 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.FailureCause;
-import io.ringsim.spi.RangeStreamer.SessionEnded;
+import io.ringsim.storage.KeptFile;
+import io.ringsim.storage.StreamStore;
+import io.ringsim.streaming.StreamMessage.DiscardKept;
+import io.ringsim.streaming.StreamMessage.Numbered;
 import io.ringsim.streaming.StreamMessage.Opening;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamInit;
 import io.ringsim.streaming.channel.DataChannels;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +45,8 @@ import java.util.function.Predicate;
  *
  * <p>Routes each peer message to its session. A message for an unknown session, which has ended or was lost in a
  * restart, is answered with {@link SessionFailed}, so that the peer does not wait for a timeout.
+ *
+ * <p>A session that breaks fails. Its {@link RunningPlan} may then start a successor, which reuses what the receiver has kept.
  */
 public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     /**
@@ -208,21 +216,12 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     /** Identifies a session on this node. */
     private record SessionKey(SessionId id, NodeId peer) {}
 
-    private record OpenSession(ActorRef<StreamSession.Command> actor, SessionRecorder recorder) {}
+    /** An open end. It has a part of a plan if this node is the initiator. */
+    private record OpenSession(
+            ActorRef<StreamSession.Command> actor, SessionWire wire, Optional<RunningPlan.Part> part) {}
 
-    /** A running plan of this node, with the results of its finished sessions. */
-    private record RunningPlan(
-            int sessionCount, ActorRef<? super RangeStreamer.Event> replyTo, List<SessionEnded> results) {
-        RunningPlan withResult(SessionEnded result) {
-            var newResults = new ArrayList<>(results);
-            newResults.add(result);
-            return new RunningPlan(sessionCount, replyTo, newResults);
-        }
-
-        boolean isFinished() {
-            return results.size() == sessionCount;
-        }
-    }
+    /** Signals that the backoff of a part has ended. */
+    private record SuccessorDue(RunningPlan.Part part) implements RangeStreamer.Extension {}
 
     private final Setup setup;
     private final BiConsumer<SessionStep, SessionRecorder> stepObserver;
@@ -232,6 +231,14 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     private final SessionContent.Factory contentFactory;
     private final Map<SessionKey, OpenSession> sessions = new LinkedHashMap<>();
     private final Map<String, RunningPlan> plans = new LinkedHashMap<>();
+    private final FollowedSessions followed = new FollowedSessions();
+
+    /** The first attempts of this node's failed sessions whose peers may have kept files. */
+    private final Set<SessionKey> keptByPeers = new LinkedHashSet<>();
+
+    /** The version of the newest ring that the node knows. The sessions read it. */
+    private volatile int ringVersion;
+
     private int spawnCount;
 
     private Streamer(
@@ -287,6 +294,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 .onMessage(FromPeer.class, this::route)
                 .onMessage(RangeStreamer.Stream.class, this::onStream)
                 .onMessage(RangeStreamer.Cancel.class, this::onCancel)
+                .onMessage(SuccessorDue.class, this::onSuccessorDue)
+                .onMessage(RangeStreamer.RingChanged.class, this::onRingChanged)
+                .onMessage(RangeStreamer.OperationOver.class, _ -> onOperationOver())
+                .onMessage(RangeStreamer.Repaired.class, this::onRepaired)
                 .onMessage(StreamSession.EventOccurred.class, this::onSessionEvent)
                 .onMessage(StreamSession.Ended.class, this::onEnded)
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
@@ -300,24 +311,69 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      * spawns the follower. An opening message of profile 0.6 is also delivered, because it is part of the handshake.
      */
     private Behavior<RangeStreamer.Command> route(FromPeer envelope) {
-        var message = envelope.message();
+        var message = (StreamMessage) envelope.message().payload();
         var key = new SessionKey(message.session(), envelope.peer());
         var session = sessions.get(key);
-        if (session != null) {
-            session.recorder().onMessage(RangeStreamer.Direction.RECEIVED, message);
-            session.actor().tell(message);
-        } else if (message instanceof StreamInit init && init.forOutgoing()) {
-            spawn(key, init.operation(), StreamSession::follow);
+        if (message instanceof DiscardKept) {
+            forgetOperationOf(envelope.peer());
+        } else if (session != null) {
+            deliver(envelope, session);
+        } else if (message instanceof StreamInit init && init.forOutgoing() && !followed.isKnown(key.id())) {
+            follow(key, init, envelope);
         } else if (message instanceof Opening opening && opensSession(opening, envelope.peer())) {
-            spawn(key, opening.operation(), StreamSession::follow);
+            spawn(key, opening.operation(), Optional.empty(), StreamSession::follow);
             route(envelope);
-        } else if (!(message instanceof SessionFailed)) {
+        } else if (!(message instanceof SessionFailed) && !isLateProbe(envelope.message())) {
             Probe.SESSION_UNKNOWN.reach();
             var answer = new SessionFailed(
                     message.session(), FailureCause.CONNECTION, setup.self() + " has no such session");
             setup.network().send(setup.self(), envelope.peer(), SessionWire.CHANNEL, answer);
         }
         return this;
+    }
+
+    /** Returns whether a message only probes a session that has ended here, as the last one of each peer does. */
+    private boolean isLateProbe(StreamMessage message) {
+        return message instanceof Numbered numbered
+                && numbered.isProbe()
+                && (isInitiatedLocally(message.session()) || followed.isKnown(message.session()));
+    }
+
+    /** Spawns a follower, and ends its predecessor. The store lets the follower wait for the predecessor's work. */
+    private void follow(SessionKey key, StreamInit init, FromPeer envelope) {
+        var session = spawn(key, init.operation(), Optional.empty(), StreamSession::follow);
+        if (envelope.message() instanceof Numbered numbered) {
+            session.wire().numbers().onArrival(numbered);
+            followed.open(key.id(), clock.now())
+                    .map(predecessor -> sessions.get(new SessionKey(predecessor, key.peer())))
+                    .ifPresent(
+                            open -> open.actor().tell(new StreamSession.ConnectionLost("it has opened a successor")));
+        }
+    }
+
+    private void deliver(FromPeer envelope, OpenSession session) {
+        var message = (StreamMessage) envelope.message().payload();
+        if (!(envelope.message() instanceof Numbered numbered) || isNext(numbered, session)) {
+            session.wire().recorder().onMessage(RangeStreamer.Direction.RECEIVED, message);
+            session.actor().tell(message);
+        }
+    }
+
+    /** Returns whether the session must handle the message. Fails the session if an earlier message is missing. */
+    private static boolean isNext(Numbered numbered, OpenSession session) {
+        return switch (session.wire().numbers().onArrival(numbered)) {
+            case IN_ORDER -> !numbered.isProbe();
+            case REPEATED -> {
+                Probe.STREAM_MESSAGE_REPEATED.reachIf(!numbered.isProbe());
+                yield false;
+            }
+            case AFTER_GAP -> {
+                Probe.STREAM_MESSAGE_MISSED.reach();
+                var reason = "a message from " + session.wire().peer() + " was lost";
+                session.actor().tell(new StreamSession.ContentFailed(FailureCause.CONNECTION, reason));
+                yield false;
+            }
+        };
     }
 
     /**
@@ -334,15 +390,32 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 setup.self(),
                 stream.transfers(),
                 hasOneConnection ? 1 : setup.settings().streamingConnectionsPerHost());
-        var running = new RunningPlan(plan.sessions().size(), stream.replyTo(), List.of());
+        var running = new RunningPlan(stream, plan, setup.settings());
         if (plans.putIfAbsent(stream.plan(), running) != null) {
             throw new IllegalArgumentException(setup.self() + " is already streaming plan " + stream.plan());
         }
-        for (var session : plan.sessions()) {
-            var key = new SessionKey(new SessionId(stream.plan(), setup.self(), session.index()), session.peer());
-            spawn(key, stream.operation(), end -> StreamSession.initiate(end, session, stream));
+        running.onRingVersion(ringVersion);
+        running.parts().forEach(this::initiate);
+        finishIfEnded(running);
+        return this;
+    }
+
+    private void initiate(RunningPlan.Part part) {
+        var stream = part.stream();
+        var succession = part.succession();
+        var id = new SessionId(stream.plan(), setup.self(), part.transfers.index(), succession.attempt());
+        spawn(
+                new SessionKey(id, part.transfers.peer()),
+                stream.operation(),
+                Optional.of(part),
+                end -> StreamSession.initiate(end, part.transfers, stream, succession));
+    }
+
+    private Behavior<RangeStreamer.Command> onSuccessorDue(SuccessorDue due) {
+        if (due.part().tryResume()) {
+            Probe.SESSION_REPLACED.reach();
+            initiate(due.part());
         }
-        finishIfEnded(stream.plan());
         return this;
     }
 
@@ -353,6 +426,42 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 session.getValue().actor().tell(new StreamSession.Cancel(cancel.reason()));
             }
         }
+        var running = plans.get(cancel.plan());
+        if (running != null) {
+            running.onCancelled(setup.self(), cancel.reason());
+            finishIfEnded(running);
+        }
+        return this;
+    }
+
+    private Behavior<RangeStreamer.Command> onRingChanged(RangeStreamer.RingChanged ring) {
+        ringVersion = ring.version();
+        for (var running : List.copyOf(plans.values())) {
+            running.onRingVersion(ring.version());
+            finishIfEnded(running);
+        }
+        return forget(file -> file.origin().ringVersion() < ring.version()
+                && !ring.changing().contains(file.origin().initiator()));
+    }
+
+    private Behavior<RangeStreamer.Command> onOperationOver() {
+        keptByPeers.forEach(session ->
+                setup.network().send(setup.self(), session.peer(), SessionWire.CHANNEL, new DiscardKept(session.id())));
+        keptByPeers.clear();
+        return forgetOperationOf(setup.self());
+    }
+
+    private Behavior<RangeStreamer.Command> forgetOperationOf(NodeId node) {
+        return forget(
+                file -> !file.origin().isRepair() && file.origin().initiator().equals(node));
+    }
+
+    private Behavior<RangeStreamer.Command> onRepaired(RangeStreamer.Repaired repaired) {
+        return forget(file -> file.origin().isRepair() && file.liesIn(repaired.ranges()));
+    }
+
+    private Behavior<RangeStreamer.Command> forget(Predicate<KeptFile> isUseless) {
+        setup.store().tell(new StreamStore.Forget(isUseless));
         return this;
     }
 
@@ -374,11 +483,24 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
         getContext().stop(session.actor());
         report(ended.session(), ended.event());
-        if (isInitiatedLocally(ended.session())) {
-            plans.computeIfPresent(ended.session().plan(), (any, running) -> running.withResult(ended.event()));
-            finishIfEnded(ended.session().plan());
-        }
+        session.part().ifPresent(part -> onOwnSessionEnded(part, ended));
         return this;
+    }
+
+    private void onOwnSessionEnded(RunningPlan.Part part, StreamSession.Ended ended) {
+        var record = ended.event().session();
+        var first = new SessionKey(ended.session().withAttempt(0), part.transfers.peer());
+        if (record.failure().isEmpty()) {
+            keptByPeers.remove(first);
+        } else if (record.keepsFiles()
+                && record.sent().totalFiles() > 0
+                && !part.stream().operation().equals(RangeStreamer.REPAIR)) {
+            keptByPeers.add(first);
+        }
+        part.onEnded(ended.event(), clock.now())
+                .ifPresent(backoff ->
+                        getContext().scheduleOnce(backoff, getContext().getSelf(), new SuccessorDue(part)));
+        finishIfEnded(requireNonNull(plans.get(ended.session().plan())));
     }
 
     private Behavior<RangeStreamer.Command> onSessionEvent(StreamSession.EventOccurred occurred) {
@@ -396,26 +518,19 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         return this;
     }
 
-    private void finishIfEnded(String plan) {
-        var running = plans.get(plan);
-        if (running != null && running.isFinished()) {
-            plans.remove(plan);
-            var finished = new RangeStreamer.Finished(
-                    plan,
-                    running.results().stream().map(SessionEnded::result).toList(),
-                    running.results().stream()
-                            .flatMap(ended -> ended.missing().stream())
-                            .toList());
+    private void finishIfEnded(RunningPlan running) {
+        running.finished().ifPresent(finished -> {
+            plans.remove(finished.plan());
             setup.subscriber().tell(finished);
-            running.replyTo().tell(finished);
-        }
+            running.stream().replyTo().tell(finished);
+        });
     }
 
     private void report(SessionId session, RangeStreamer.Event event) {
         setup.subscriber().tell(event);
         var running = plans.get(session.plan());
         if (running != null && isInitiatedLocally(session)) {
-            running.replyTo().tell(event);
+            running.stream().replyTo().tell(event);
         }
     }
 
@@ -423,22 +538,22 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         return session.initiator().equals(setup.self());
     }
 
-    private void spawn(
-            SessionKey key, String operation, Function<StreamSession.Setup, Behavior<StreamSession.Command>> session) {
-        var recorder = new SessionRecorder(key.id(), setup.self(), key.peer(), setup.messages());
-        var actor = getContext().spawn(session.apply(setupOf(key, operation, recorder)), "session-" + spawnCount++);
-        sessions.put(key, new OpenSession(actor, recorder));
-    }
-
-    private StreamSession.Setup setupOf(SessionKey key, String operation, SessionRecorder recorder) {
-        return new StreamSession.Setup(
+    private OpenSession spawn(
+            SessionKey key,
+            String operation,
+            Optional<RunningPlan.Part> part,
+            Function<StreamSession.Setup, Behavior<StreamSession.Command>> session) {
+        var wire = new SessionWire(
+                setup.network(),
+                setup.self(),
+                key.peer(),
+                setup.isRemote().test(key.peer()),
+                new SessionRecorder(key.id(), setup.self(), key.peer(), setup.messages()),
+                setup.settings().resumesStreams(),
+                new MessageNumbers());
+        var end = new StreamSession.Setup(
                 key.id(),
-                new SessionWire(
-                        setup.network(),
-                        setup.self(),
-                        key.peer(),
-                        setup.isRemote().test(key.peer()),
-                        recorder),
+                wire,
                 operation,
                 setup.settings(),
                 policy,
@@ -447,6 +562,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 contentFactory,
                 setup.owned(),
                 getContext().getSelf(),
-                stepObserver);
+                stepObserver,
+                () -> ringVersion);
+        var open = new OpenSession(getContext().spawn(session.apply(end), "session-" + spawnCount++), wire, part);
+        sessions.put(key, open);
+        return open;
     }
 }

@@ -24,6 +24,9 @@ import org.immutables.value.Value;
  *     messages for at least 10 minutes; not a Cassandra feature (default true)
  * @param sendsKeepAlives whether a session sends keep-alive messages, as Cassandra does since 3.10 (CASSANDRA-11841).
  *     Without them, the socket timeout also ends a session whose peer is only busy (default true)
+ * @param resumesStreams whether receivers keep the files of failed sessions for later ones, and messages are numbered; not a
+ *     Cassandra feature, and only for {@link StreamProtocol#V2_1} (default true)
+ * @param resumeTimeout the time after a break within which the node starts new sessions, or zero for none (default 2 minutes)
  * @param throughput the outbound rate limits
  * @param streamingConnectionsPerHost the maximum number of sessions per peer in one plan; at least 1 (default 1)
  * @param timeouts the session timeouts
@@ -38,6 +41,8 @@ public record StreamingSettings(
         boolean resumeRetries,
         boolean failsIdleSessions,
         boolean sendsKeepAlives,
+        boolean resumesStreams,
+        Duration resumeTimeout,
         Throughput throughput,
         int streamingConnectionsPerHost,
         Timeouts timeouts,
@@ -59,11 +64,14 @@ public record StreamingSettings(
     /**
      * Validates the settings.
      *
-     * @throws IllegalArgumentException if the retry limit is negative or the number of connections is less than 1
+     * @throws IllegalArgumentException if the retry limit or the resume timeout is negative, or the number of connections is less than 1
      */
     public StreamingSettings {
         if (maxStreamingRetries < 0) {
             throw new IllegalArgumentException("max_streaming_retries must not be negative: " + maxStreamingRetries);
+        }
+        if (resumeTimeout.isNegative()) {
+            throw new IllegalArgumentException("stream_resume_timeout must not be negative: " + resumeTimeout);
         }
         if (streamingConnectionsPerHost < 1) {
             throw new IllegalArgumentException("streaming_connections_per_host must be at least 1");
@@ -188,6 +196,8 @@ public record StreamingSettings(
         return profile21()
                 .withFailsIdleSessions(true)
                 .withSendsKeepAlives(true)
+                .withResumesStreams(true)
+                .withResumeTimeout(Duration.ofMinutes(2))
                 .withThroughput(MEBIBYTES_24, MEBIBYTES_24)
                 .withTimeouts(profile41().timeouts());
     }
@@ -203,6 +213,8 @@ public record StreamingSettings(
                 /* resumeRetries= */ false,
                 /* failsIdleSessions= */ false,
                 /* sendsKeepAlives= */ false,
+                /* resumesStreams= */ false,
+                /* resumeTimeout= */ Duration.ZERO,
                 Throughput.of(MEGABITS_200, MEGABITS_200),
                 /* streamingConnectionsPerHost= */ 1,
                 new Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(12)),
@@ -222,6 +234,8 @@ public record StreamingSettings(
                 /* resumeRetries= */ false,
                 /* failsIdleSessions= */ false,
                 /* sendsKeepAlives= */ false,
+                /* resumesStreams= */ false,
+                /* resumeTimeout= */ Duration.ZERO,
                 Throughput.of(0, 0),
                 /* streamingConnectionsPerHost= */ 1,
                 cassandra21.timeouts(),
@@ -240,6 +254,8 @@ public record StreamingSettings(
                 /* resumeRetries= */ false,
                 /* failsIdleSessions= */ false,
                 /* sendsKeepAlives= */ true,
+                /* resumesStreams= */ false,
+                /* resumeTimeout= */ Duration.ZERO,
                 new Throughput(MEBIBYTES_24, MEBIBYTES_24, Optional.of(Throughput.of(MEBIBYTES_24, MEBIBYTES_24))),
                 /* streamingConnectionsPerHost= */ 1,
                 new Timeouts(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofHours(12)),

@@ -3,6 +3,7 @@ package io.ringsim.streaming;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.StashBuffer;
 import io.ringsim.data.TableId;
 import io.ringsim.probe.Probe;
 import io.ringsim.spi.LocalStore;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
 final class TransferTask {
     sealed interface Command permits Begin, Acknowledge, SendAgain {}
 
-    /** Starts sending the files, which are in the order of their sequence numbers. */
+    /** Starts sending the files, which follow the reused ones in the order of their sequence numbers. */
     record Begin(List<StreamableFile> files) implements Command {}
 
     /** Signals that the peer has acknowledged a file as durable. */
@@ -33,6 +34,7 @@ final class TransferTask {
     record SendAgain(int sequence, long offset) implements Command {}
 
     private final TableId table;
+    private final List<ReusedFile> reused;
     private final boolean oneByOne;
     private final FileQueue queue;
     private final ActorRef<LocalStore.Command> store;
@@ -41,12 +43,14 @@ final class TransferTask {
 
     private TransferTask(
             TableId table,
+            List<ReusedFile> reused,
             boolean oneByOne,
             FileQueue queue,
             ActorRef<LocalStore.Command> store,
             String selectionId,
             ActorRef<? super StreamSession.Command> session) {
         this.table = table;
+        this.reused = reused;
         this.oneByOne = oneByOne;
         this.queue = queue;
         this.store = store;
@@ -57,31 +61,44 @@ final class TransferTask {
     /**
      * Creates the task, which starts sending when it receives Begin.
      *
+     * @param reused the files with the first sequence numbers, of which only the part that the peer lacks is sent
      * @param oneByOne whether to send each file only after the previous file is acknowledged
      * @param selectionId the id under which the store holds references to the SSTables
      */
     static Behavior<Command> create(
             TableId table,
+            List<ReusedFile> reused,
             boolean oneByOne,
             FileQueue queue,
             ActorRef<LocalStore.Command> store,
             String selectionId,
             ActorRef<? super StreamSession.Command> session) {
-        return new TransferTask(table, oneByOne, queue, store, selectionId, session).waiting();
+        var task = new TransferTask(table, reused, oneByOne, queue, store, selectionId, session);
+        return Behaviors.withStash(Math.max(1, reused.size()), task::waiting);
     }
 
-    /** Waits for Begin, then starts sending. */
-    private Behavior<Command> waiting() {
+    /** Waits for Begin, then starts sending. The peer may already respond once to each reused file. */
+    private Behavior<Command> waiting(StashBuffer<Command> early) {
         return Behaviors.receive(Command.class)
-                .onMessage(Begin.class, this::onBegin)
-                .onAnyMessage(early -> reportViolation("responded to a file of " + table + " before it was sent"))
+                .onMessage(Begin.class, begin -> early.unstashAll(onBegin(begin)))
+                .onMessage(Command.class, _ -> early.size() < reused.size(), response -> {
+                    early.stash(response);
+                    return Behaviors.same();
+                })
+                .onAnyMessage(_ -> reportViolation("responded to a file of " + table + " before it was sent"))
                 .build();
     }
 
     private Behavior<Command> onBegin(Begin begin) {
         var files = new TreeMap<Integer, StreamableFile>();
+        for (var file : reused) {
+            if (!file.isWhole()) {
+                queue.offer(files.size(), file.offset(), file.file());
+            }
+            files.put(files.size(), file.file());
+        }
         begin.files().forEach(file -> files.put(files.size(), file));
-        for (var file : files.entrySet()) {
+        for (var file : files.tailMap(reused.size()).entrySet()) {
             send(file);
             if (oneByOne) {
                 break;

@@ -92,7 +92,7 @@ class EmbeddedStreamingTest {
         for (var store : stores) {
             open.awaitAssert(TIMEOUT, () -> {
                 store.tell(new Maintenance.GetOpenResources(open.getRef()));
-                assertThat(open.receiveMessage(TIMEOUT)).isEqualTo(new Maintenance.OpenResources(0, 0));
+                assertThat(open.receiveMessage(TIMEOUT)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
                 return List.of();
             });
         }

@@ -13,12 +13,14 @@ import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.Token.StringToken;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.FileIdentity;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.StreamMessage.FileHeader;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -149,7 +151,9 @@ class FileFrameFuzzTest {
                         ranges,
                         bytes,
                         1 + random.nextLong(Long.MAX_VALUE - 1),
-                        1 + random.nextInt(FileFrame.MAX_COMPONENTS)));
+                        1 + random.nextInt(FileFrame.MAX_COMPONENTS),
+                        List.of(),
+                        new FileIdentity(random.nextLong(), random.nextLong())));
     }
 
     private static Token token(int kind, Randomness random) {

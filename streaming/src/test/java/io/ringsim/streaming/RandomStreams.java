@@ -267,7 +267,7 @@ final class RandomStreams {
                     .isZero();
             assertThat(ring.open(node))
                     .as("open at %s: %s", node, story)
-                    .isEqualTo(new Maintenance.OpenResources(0, 0));
+                    .isEqualTo(new Maintenance.OpenResources(0, 0, 0));
         }
         assertThat(ring.actors()).as("%s", story).doesNotContain("session-");
     }

@@ -194,7 +194,7 @@ final class RealNodes implements AutoCloseable {
         TestProbe<Object> open = kit.createTestProbe();
         open.awaitAssert(TIMEOUT, () -> {
             assertThat(ask(node.store(), Maintenance.GetOpenResources::new))
-                    .isEqualTo(new Maintenance.OpenResources(0, 0));
+                    .isEqualTo(new Maintenance.OpenResources(0, 0, 0));
             assertThat(ask(node.streamer(), Streamer.GetSessions::new)).isEqualTo(new Streamer.Sessions(0));
             return null;
         });

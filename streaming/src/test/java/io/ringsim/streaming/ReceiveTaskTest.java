@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.FileIdentity;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.StreamStore.Commit;
 import io.ringsim.storage.StreamStore.Seal;
@@ -19,12 +20,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReceiveTaskTest {
-    private static final FileHeader HEADER = new FileHeader("nb-1-big-Data.db", List.of(range(0, 10)), 100, 90, 1);
+    private static final FileHeader HEADER =
+            new FileHeader("nb-1-big-Data.db", List.of(range(0, 10)), 100, 90, 1, List.of(), FileIdentity.ZERO);
 
     private final TestInbox<LocalStore.Command> store = TestInbox.create();
     private final TestInbox<StreamSession.Command> session = TestInbox.create();
-    private final BehaviorTestKit<ReceiveTask.Command> task = BehaviorTestKit.create(
-            ReceiveTask.create(new ReceiveId("p", node(1), 0, ORDERS), 2, List.of(), store.getRef(), session.getRef()));
+    private final BehaviorTestKit<ReceiveTask.Command> task = BehaviorTestKit.create(ReceiveTask.create(
+            new ReceiveId(new ReceiveId.Session("p", node(1), 0), ORDERS),
+            new StreamMessage.Summary(ORDERS, 2, 200),
+            List.of(),
+            store.getRef(),
+            session.getRef()));
 
     @Test
     void acknowledgesAFileOnlyWhenItIsDurable() {

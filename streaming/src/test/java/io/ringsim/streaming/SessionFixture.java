@@ -24,6 +24,8 @@ import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.FileIdentity;
+import io.ringsim.storage.SizedData;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Complete;
@@ -59,9 +61,17 @@ import java.util.stream.Stream;
 /** One end of a session in isolation, with a sample of every message that it can receive. */
 final class SessionFixture {
     static final SessionId ID = new SessionId("p", node(1), 0);
-    static final FileHeader HEADER = new FileHeader("nb-1-big-Data.db", List.of(range(0, 10)), 100, 90, 1);
-    static final StreamableFile FILE =
-            new StreamableFile(ORDERS, "nb-1-big-Data.db", Coverage.of(List.of(range(0, 10))), 100, 90, 1);
+    static final FileHeader HEADER =
+            new FileHeader("nb-1-big-Data.db", List.of(range(0, 10)), 100, 90, 1, List.of(), FileIdentity.ZERO);
+    static final StreamableFile FILE = new StreamableFile(
+            ORDERS,
+            "nb-1-big-Data.db",
+            Coverage.of(List.of(range(0, 10))),
+            100,
+            90,
+            1,
+            SizedData.NONE,
+            FileIdentity.ZERO);
 
     final List<StreamMessage> sent = new ArrayList<>();
     final List<SessionMessage> observed = new ArrayList<>();
@@ -78,7 +88,8 @@ final class SessionFixture {
         recorder = new SessionRecorder(ID, self, peer, observed::add);
         var setup = new StreamSession.Setup(
                 ID,
-                new SessionWire(new SentMessages(), self, peer, false, recorder),
+                new SessionWire(
+                        new SentMessages(), self, peer, false, recorder, /* isNumbered= */ false, new MessageNumbers()),
                 "Bootstrap",
                 settings,
                 new NodePolicy(
@@ -89,7 +100,8 @@ final class SessionFixture {
                 (context, id, wire, selection) -> content,
                 ranges -> true,
                 owner.getRef(),
-                (step, end) -> {});
+                (step, end) -> {},
+                () -> 0);
         kit = BehaviorTestKit.create(plan.map(session -> StreamSession.initiate(
                         setup,
                         session,
@@ -97,7 +109,8 @@ final class SessionFixture {
                                 ID.plan(),
                                 "Bootstrap",
                                 session.transfers(),
-                                TestInbox.<RangeStreamer.Event>create().getRef())))
+                                TestInbox.<RangeStreamer.Event>create().getRef()),
+                        Succession.NONE))
                 .orElseGet(() -> StreamSession.follow(setup)));
     }
 

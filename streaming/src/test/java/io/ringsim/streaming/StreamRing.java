@@ -397,7 +397,7 @@ final class StreamRing implements AutoCloseable {
         settle();
         for (var node : up.keySet()) {
             assertThat(sessions(node)).as("sessions of " + node).isZero();
-            assertThat(open(node)).as("open at " + node).isEqualTo(new Maintenance.OpenResources(0, 0));
+            assertThat(open(node)).as("open at " + node).isEqualTo(new Maintenance.OpenResources(0, 0, 0));
         }
     }
 

@@ -8,6 +8,8 @@ import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.FileIdentity;
+import io.ringsim.storage.SizedData;
 import io.ringsim.storage.StreamStore.Release;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.TransferTask.Acknowledge;
@@ -25,6 +27,7 @@ class TransferTaskTest {
     private final TestInbox<StreamSession.Command> session = TestInbox.create();
     private final BehaviorTestKit<TransferTask.Command> task = BehaviorTestKit.create(TransferTask.create(
             ORDERS,
+            List.of(),
             false,
             (sequence, offset, file) -> sent.add(sequence + " " + file.sstable()),
             store.getRef(),
@@ -32,7 +35,8 @@ class TransferTaskTest {
             session.getRef()));
 
     private static StreamableFile file(String name) {
-        return new StreamableFile(ORDERS, name, Coverage.of(List.of(range(0, 10))), 100, 90, 1);
+        return new StreamableFile(
+                ORDERS, name, Coverage.of(List.of(range(0, 10))), 100, 90, 1, SizedData.NONE, FileIdentity.ZERO);
     }
 
     @Test

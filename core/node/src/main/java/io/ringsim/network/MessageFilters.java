@@ -75,7 +75,7 @@ public final class MessageFilters {
     /** Passes each copy of an arriving message to the inbox, now or later. Returns false if the message is dropped. */
     public synchronized boolean deliver(
             NodeId from, NodeId to, Channel<?> channel, WireMessage message, Consumer<WireMessage> inbox) {
-        var effect = effectOn(from, to, message);
+        var effect = effectOn(from, to, message.payload());
         var delivered = effect.isCorrupted() ? message.garbled() : message;
         for (int copy = 0; copy < effect.copies(); copy++) {
             deliver(new Link(from, to, channel.name()), effect, () -> inbox.accept(delivered));

@@ -30,4 +30,9 @@ public interface WireMessage {
     default String kind() {
         return getClass().getSimpleName();
     }
+
+    /** Returns the message that filters and observers see, which differs only for an envelope. */
+    default WireMessage payload() {
+        return this;
+    }
 }

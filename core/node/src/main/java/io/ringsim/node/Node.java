@@ -316,7 +316,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private void onCancelOperation(CancelOperation cancel) {
-        node.operations.tell(new Operation.Cancel(cancel.reason()));
+        node.operations.onCancelledByOperator(cancel.reason());
     }
 
     private void onClientCommand(ClientCommand command) {

@@ -14,6 +14,7 @@ import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.dispatch.OperationSteps;
 import io.ringsim.operation.logged.ReplicationDriver;
 import io.ringsim.operation.step.OperationContext;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.spi.Handoff;
 import java.util.List;
@@ -27,6 +28,7 @@ final class NodeOperations {
     private final NodeWiring node;
     private final LocalNodeState state;
     private final OperationSlot slot;
+    private final StreamerNotices notices;
 
     private int operationCount;
     private @Nullable ActorRef<Operation.Command> replicationDriver;
@@ -39,6 +41,14 @@ final class NodeOperations {
         this.state = node.state;
         this.slot = new OperationSlot(node.context);
         this.interruptions = new RepairInterruptions(slot, node.repairs, this::begin);
+        this.notices = new StreamerNotices(
+                node.streamer, node.settings.operations().rules().has(Improvement.RESUMES_STREAMS));
+        notices.onRingChanged(state.knowledge());
+    }
+
+    void onCancelledByOperator(String reason) {
+        slot.runningRequest().ifPresent(_ -> notices.onCancelledByOperator());
+        slot.tell(new Operation.Cancel(reason));
     }
 
     /** Forwards a command to the running operation, if any. */
@@ -97,6 +107,7 @@ final class NodeOperations {
 
     /** Passes a new view to the running operation, and to the driver of changes of replication, which starts when due. */
     void onRingChanged(RingKnowledge knowledge) {
+        notices.onRingChanged(knowledge);
         slot.tell(new Operation.RingChanged(knowledge));
         if (replicationDriver != null) {
             replicationDriver.tell(new Operation.RingChanged(knowledge));
@@ -155,6 +166,7 @@ final class NodeOperations {
         progress = lastProgress;
         var outcome = slot.withStaleCopies(reported);
         publish(new Operation.Ended(outcome));
+        notices.onOperationEnded(slot.runningRequest().orElseThrow().kind(), outcome);
         node.lifecycle.onOperationEnded();
         interruptions.end(outcome);
     }

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -63,6 +64,12 @@ public record RingKnowledge(
     @API(status = API.Status.INTERNAL)
     public int ringVersion() {
         return topology.orElseThrow().version();
+    }
+
+    /** {@return the {@link #ringVersion}, or empty if the view comes from gossip} */
+    @API(status = API.Status.INTERNAL)
+    public OptionalInt loggedRingVersion() {
+        return topology.isPresent() ? OptionalInt.of(ringVersion()) : OptionalInt.empty();
     }
 
     /** {@return the status and tokens that the metadata log has recorded for a node, if any} */

@@ -79,6 +79,7 @@ public enum Assertion {
     SELECTION_HAS_EARLIER_WRITES("streaming", "A selection includes every write that was applied before it"),
     RECEIVED_FILES_ARE_DURABLE("streaming", "Received is sent only for a file that is durable"),
     COMMIT_FOLLOWS_LAST_FILE("streaming", "A table's files are committed only after the last one"),
+    COMMITS_ARE_SELECTIONS("streaming", "A receiver commits exactly the files that the sender has selected"),
     FILES_ARE_COMMITTED_ONCE("streaming", "A file is committed only once"),
     SESSION_AWAITS_ALL_FILES("streaming", "A session completes only when all announced files are acknowledged"),
     SENDER_AWAITS_COMPLETE("streaming", "A sender waits for Complete, which says that its files are live"),

@@ -208,6 +208,7 @@ public interface Maintenance {
      *
      * @param references the number of SSTable references
      * @param temporaries the number of temporary files being received
+     * @param kept the number of files that failed sessions have left for reuse, without those of repairs
      */
-    record OpenResources(int references, int temporaries) {}
+    record OpenResources(int references, int temporaries, int kept) {}
 }

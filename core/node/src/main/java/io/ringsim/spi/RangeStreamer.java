@@ -3,11 +3,13 @@ package io.ringsim.spi;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.TableId;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Transfer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apiguardian.api.API;
 
 /** The protocol for streaming token ranges between this node and other nodes. */
@@ -25,7 +27,8 @@ public interface RangeStreamer {
     List<String> WITH_ONE_CONNECTION = List.of("Unbootstrap", "Restore replica count", "Relocation", REPAIR);
 
     /** A message that a streamer accepts. */
-    sealed interface Command extends DeadLetterSuppression permits Stream, Cancel, Extension {}
+    sealed interface Command extends DeadLetterSuppression
+            permits Stream, Cancel, RingChanged, OperationOver, Repaired, Extension {}
 
     /**
      * Starts a stream plan. Fetches the transfers whose {@code to} is this node, and sends those whose {@code from} is
@@ -37,6 +40,8 @@ public interface RangeStreamer {
      * @param tables the {@linkplain TableId#withoutIncarnation names} of the only tables that this node sends; empty for all
      * @param acceptsIncomplete whether this node fetches from a source that lacks data in the ranges, and records those
      *     as incomplete. Otherwise the session fails
+     * @param ringVersion the version of the ring for which the transfers were planned. A broken session is replaced only
+     *     while neither end knows a newer one, and never if this is empty
      */
     record Stream(
             String plan,
@@ -45,6 +50,7 @@ public interface RangeStreamer {
             Optional<Snapshots.Stored> snapshot,
             List<TableId> tables,
             boolean acceptsIncomplete,
+            OptionalInt ringVersion,
             ActorRef<? super Event> replyTo)
             implements Command {
         /** Creates the command with immutable copies of the lists. */
@@ -61,7 +67,15 @@ public interface RangeStreamer {
                 Optional<Snapshots.Stored> snapshot,
                 List<TableId> tables,
                 ActorRef<? super Event> replyTo) {
-            this(plan, operation, transfers, snapshot, tables, /* acceptsIncomplete= */ false, replyTo);
+            this(
+                    plan,
+                    operation,
+                    transfers,
+                    snapshot,
+                    tables,
+                    /* acceptsIncomplete= */ false,
+                    OptionalInt.empty(),
+                    replyTo);
         }
 
         /** Creates a plan that streams all live tables, whose sources must be complete. */
@@ -71,12 +85,30 @@ public interface RangeStreamer {
 
         /** Returns a copy with the given {@link #acceptsIncomplete}. */
         public Stream withAcceptsIncomplete(boolean accepts) {
-            return new Stream(plan, operation, transfers, snapshot, tables, accepts, replyTo);
+            return new Stream(plan, operation, transfers, snapshot, tables, accepts, ringVersion, replyTo);
+        }
+
+        /** Returns a copy with the given {@link #ringVersion}. */
+        public Stream withRingVersion(OptionalInt version) {
+            return new Stream(plan, operation, transfers, snapshot, tables, acceptsIncomplete, version, replyTo);
         }
     }
 
     /** Fails all sessions of a plan. */
     record Cancel(String plan, String reason) implements Command {}
+
+    /**
+     * Reports that the natural replicas of a range have changed. The kept files of older rings are deleted.
+     *
+     * @param changing the nodes with a pending change, whose files remain
+     */
+    record RingChanged(int version, List<NodeId> changing) implements Command {}
+
+    /** Reports that this node's operation has completed, or that an operator has cancelled it. Its kept files are deleted. */
+    record OperationOver() implements Command {}
+
+    /** Reports that ranges are repaired. The files that earlier repairs have left in them are deleted. */
+    record Repaired(KeyspaceRanges ranges) implements Command {}
 
     /** A message specific to one streamer implementation, sent by its peers or by itself. */
     non-sealed interface Extension extends Command {}
@@ -169,6 +201,7 @@ public interface RangeStreamer {
     /**
      * All sessions of a plan have ended. Sent once per plan.
      *
+     * @param sessions one result for a session and its successors: that of the one that completed, or else of the break
      * @param missing the {@linkplain SessionEnded#missing missing data} of all sessions
      */
     @API(status = API.Status.EXPERIMENTAL)

@@ -3,6 +3,8 @@ package io.ringsim.spi;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,21 +18,61 @@ import org.apiguardian.api.API;
  * @param sent the files that this end sends
  * @param received the files that this end receives
  * @param failure why the session has failed; empty unless the state is {@link State#FAILED}
+ * @param keepsFiles whether the receiver keeps its files after a failure, so that a later session can reuse them
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record SessionRecord(
-        Id id, State state, boolean isSelectingFiles, Side sent, Side received, Optional<Failure> failure) {
+        Id id,
+        State state,
+        boolean isSelectingFiles,
+        Side sent,
+        Side received,
+        Optional<Failure> failure,
+        boolean keepsFiles) {
+    /** Creates the record of a session that keeps no files. */
+    public SessionRecord(
+            Id id, State state, boolean isSelectingFiles, Side sent, Side received, Optional<Failure> failure) {
+        this(id, state, isSelectingFiles, sent, received, failure, /* keepsFiles= */ false);
+    }
+
+    /** Returns the records without those whose progress a prepared successor has taken over, in the same order. */
+    @API(status = API.Status.INTERNAL)
+    public static List<SessionRecord> withoutReplaced(Collection<SessionRecord> sessions) {
+        var latest = new HashMap<Id, Integer>();
+        for (var session : sessions) {
+            if (session.id.attempt() > 0 && (session.totalBytes() > 0 || session.state == State.COMPLETE)) {
+                latest.merge(session.id.withAttempt(0), session.id.attempt(), Math::max);
+            }
+        }
+        return sessions.stream()
+                .filter(session ->
+                        latest.isEmpty() || session.id.attempt() >= latest.getOrDefault(session.id.withAttempt(0), 0))
+                .toList();
+    }
+
     /**
-     * The id of one end of a session. The plan, the initiator and the index are the same at both ends.
+     * The id of one end of a session. The plan, the initiator, the index and the attempt are the same at both ends.
      *
      * @param index the index among the plan's sessions between the two nodes, from 0
      * @param node the end that keeps the record
      * @param peer the other end
+     * @param attempt the number of broken sessions that precede this one. It continues the session whose id differs only in
+     *     an attempt that is lower by 1
      */
-    public record Id(String plan, NodeId initiator, int index, NodeId node, NodeId peer) {
+    public record Id(String plan, NodeId initiator, int index, NodeId node, NodeId peer, int attempt) {
+        /** Creates the id of a session that continues no other. */
+        public Id(String plan, NodeId initiator, int index, NodeId node, NodeId peer) {
+            this(plan, initiator, index, node, peer, /* attempt= */ 0);
+        }
+
         /** {@return the id of the session's other end} */
         public Id ofPeer() {
-            return new Id(plan, initiator, index, /* node= */ peer, /* peer= */ node);
+            return new Id(plan, initiator, index, /* node= */ peer, /* peer= */ node, attempt);
+        }
+
+        /** {@return the id of this end in another attempt} */
+        public Id withAttempt(int other) {
+            return new Id(plan, initiator, index, node, peer, other);
         }
     }
 
@@ -71,23 +113,65 @@ public record SessionRecord(
      * @param bytes the content that this end has sent or received, including repeats and unfinished files
      * @param progressBytes the sum of the {@linkplain File#position positions}, in which a repeated file counts once
      * @param retries the number of times that the receiver has asked for a file again
-     * @param files the files that have started, in that order. The list is not copied, and must not be modified
+     * @param files the files that have started or are reused, in that order. The list is not copied, and must not be modified
+     * @param skippedFiles the part of {@code totalFiles} whose tables a predecessor has committed; they are not in {@code files}
+     * @param skippedBytes the size of those files
      */
-    public record Side(int totalFiles, long totalBytes, long bytes, long progressBytes, int retries, List<File> files) {
+    public record Side(
+            int totalFiles,
+            long totalBytes,
+            long bytes,
+            long progressBytes,
+            int retries,
+            List<File> files,
+            int skippedFiles,
+            long skippedBytes) {
+        /** Creates a side that skips no table. */
+        public Side(int totalFiles, long totalBytes, long bytes, long progressBytes, int retries, List<File> files) {
+            this(
+                    totalFiles,
+                    totalBytes,
+                    bytes,
+                    progressBytes,
+                    retries,
+                    files,
+                    /* skippedFiles= */ 0,
+                    /* skippedBytes= */ 0);
+        }
+
         /** The side of a session that has announced no files. */
         public static final Side EMPTY = new Side(0, 0, 0, 0, 0, List.of());
 
         /** {@return the part of {@link #totalFiles} that is durable on the receiver} */
         public int durableFiles() {
-            return files.stream()
-                    .filter(File::isDurable)
-                    .mapToInt(File::components)
-                    .sum();
+            return skippedFiles
+                    + files.stream()
+                            .filter(File::isDurable)
+                            .mapToInt(File::components)
+                            .sum();
         }
 
         /** {@return the size of the files that are durable on the receiver} */
         public long durableBytes() {
-            return files.stream().filter(File::isDurable).mapToLong(File::bytes).sum();
+            return skippedBytes
+                    + files.stream()
+                            .filter(File::isDurable)
+                            .mapToLong(File::bytes)
+                            .sum();
+        }
+
+        /** {@return the part of {@link #totalFiles} of which the receiver has every byte from an earlier session} */
+        public int reusedFiles() {
+            return skippedFiles
+                    + files.stream()
+                            .filter(file -> file.reusedBytes() == file.bytes())
+                            .mapToInt(File::components)
+                            .sum();
+        }
+
+        /** {@return the part of {@link #totalBytes} that the receiver has from earlier sessions, also of unfinished files} */
+        public long reusedBytes() {
+            return skippedBytes + files.stream().mapToLong(File::reusedBytes).sum();
         }
 
         /** {@return the size of the received files that reads can see} It is 0 for the files that this end sends. */
@@ -114,6 +198,7 @@ public record SessionRecord(
      * @param bytes the size of the content
      * @param position the offset that the latest attempt had reached at its last progress report
      * @param attempts the number of times that the sender has started the file
+     * @param reusedBytes the leading bytes that the receiver has kept from an earlier session, and that are not sent again
      */
     public record File(
             String table,
@@ -123,7 +208,21 @@ public record SessionRecord(
             long bytes,
             long position,
             int attempts,
-            Outcome outcome) {
+            Outcome outcome,
+            long reusedBytes) {
+        /** Creates a file of which no part is reused. */
+        public File(
+                String table,
+                int sequence,
+                String sstable,
+                int components,
+                long bytes,
+                long position,
+                int attempts,
+                Outcome outcome) {
+            this(table, sequence, sstable, components, bytes, position, attempts, outcome, /* reusedBytes= */ 0);
+        }
+
         /** {@return whether the file is durable on the receiver} */
         public boolean isDurable() {
             return outcome == Outcome.DURABLE || outcome == Outcome.VISIBLE;
@@ -150,7 +249,7 @@ public record SessionRecord(
         CORRUPT,
         /** The receiver has asked for the file again, and the next attempt has not started. */
         RETRY_REQUESTED,
-        /** The file is on the receiver's disk. The receiver discards it if the session fails before it is visible. */
+        /** The file is on the receiver's disk. If the session fails now, the receiver discards it or keeps it for reuse. */
         DURABLE,
         /** The receiver has added the file to its table. Only the receiver records this. */
         VISIBLE
@@ -171,15 +270,25 @@ public record SessionRecord(
         return sent.retries() + received.retries();
     }
 
+    /** {@return the {@linkplain Side#reusedBytes reused bytes} in both directions} */
+    public long reusedBytes() {
+        return sent.reusedBytes() + received.reusedBytes();
+    }
+
+    /** {@return the {@linkplain Side#reusedFiles reused files} in both directions} */
+    public int reusedFiles() {
+        return sent.reusedFiles() + received.reusedFiles();
+    }
+
     /** {@return the bytes that the session has announced in both directions} */
     public long totalBytes() {
         return sent.totalBytes() + received.totalBytes();
     }
 
-    /** {@return the {@linkplain Side#progressBytes progress} in one direction} A failure undoes the unfinished files. */
+    /** {@return the {@linkplain Side#progressBytes progress} in one direction} A failure undoes the unfinished files, unless they are kept. */
     public long progressBytes(Direction direction) {
         var side = side(direction);
-        return state == State.FAILED ? side.durableBytes() : side.progressBytes();
+        return state == State.FAILED && !keepsFiles ? side.durableBytes() : side.progressBytes();
     }
 
     /** {@return the part of {@link #totalBytes} that is done} */

@@ -120,6 +120,13 @@ public enum Improvement {
      * <p>Each version has its own protocol. Since 3.0, a corrupt file fails the session (CASSANDRA-10992).
      */
     OWN_STREAM_PROTOCOL,
+
+    /**
+     * A receiver keeps the files of a broken stream session, and a new session takes over and sends only the rest.
+     *
+     * <p>The operation fails. Its next attempt skips only the ranges of the sessions that have completed.
+     */
+    RESUMES_STREAMS,
     /**
      * A stream session continues if one of its tables is dropped, or is not yet known to the receiver.
      *

@@ -40,7 +40,7 @@ record OperationProgress(
     }
 
     OperationProgress withStep(String step, Duration now) {
-        long bytes = sessions.values().stream()
+        long bytes = SessionRecord.withoutReplaced(sessions.values()).stream()
                 .mapToLong(SessionRecord::progressBytes)
                 .sum();
         long total = Math.max(bytes, totalBytes());
@@ -50,8 +50,14 @@ record OperationProgress(
             return this;
         }
         var elapsed = now.minus(streamingSince);
+        // What an earlier operation has left took none of this one's time.
+        long streamed = bytes
+                - sessions.values().stream()
+                        .filter(session -> session.id().attempt() == 0)
+                        .mapToLong(SessionRecord::reusedBytes)
+                        .sum();
         Optional<Duration> remaining =
-                bytes > 0 ? Optional.of(elapsed.multipliedBy(total - bytes).dividedBy(bytes)) : Optional.empty();
+                streamed > 0 ? Optional.of(elapsed.multipliedBy(total - bytes).dividedBy(streamed)) : Optional.empty();
         return new OperationProgress(
                 new RingOperation.Progress(step, percent, bytes, total, remaining), sessions, streamingSince);
     }
@@ -61,6 +67,8 @@ record OperationProgress(
     }
 
     private long totalBytes() {
-        return sessions.values().stream().mapToLong(SessionRecord::totalBytes).sum();
+        return SessionRecord.withoutReplaced(sessions.values()).stream()
+                .mapToLong(SessionRecord::totalBytes)
+                .sum();
     }
 }

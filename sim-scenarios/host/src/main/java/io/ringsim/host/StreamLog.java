@@ -20,7 +20,10 @@ final class StreamLog {
         if (event instanceof RangeStreamer.Prepared(var session)) {
             var toSend = Amounts.bytes(session.sent().totalBytes());
             var toReceive = Amounts.bytes(session.received().totalBytes());
-            log.info("{} has started: {} to send, {} to receive", title(session), toSend, toReceive);
+            var reused = session.reusedBytes() == 0
+                    ? ""
+                    : ", of which " + Amounts.bytes(session.reusedBytes()) + " are reused";
+            log.info("{} has started: {} to send, {} to receive{}", title(session), toSend, toReceive, reused);
         } else if (event instanceof RangeStreamer.SessionEnded ended) {
             var session = ended.session();
             var totals = Amounts.bytes(session.sent().bytes()) + " sent, "
@@ -35,6 +38,7 @@ final class StreamLog {
 
     private static String title(SessionRecord session) {
         var id = session.id();
-        return id.node() + ": stream session " + id.plan() + "#" + id.index() + " with " + id.peer();
+        var attempt = id.attempt() == 0 ? "" : " (attempt " + (id.attempt() + 1) + ")";
+        return id.node() + ": stream session " + id.plan() + "#" + id.index() + attempt + " with " + id.peer();
     }
 }

@@ -24,6 +24,13 @@ public final class CarriedBytes implements NetworkObserver {
     // Both by the id of the sending end.
     private final Map<SessionRecord.Id, Long> sentBytes = new HashMap<>();
     private final Map<SessionRecord.Id, Long> deliveredBytes = new HashMap<>();
+    private final Map<SessionRecord.Id, Chunk> lastDelivered = new HashMap<>();
+
+    private final boolean dropsRepeats;
+
+    public CarriedBytes(boolean dropsRepeats) {
+        this.dropsRepeats = dropsRepeats;
+    }
 
     @Override
     public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
@@ -32,13 +39,20 @@ public final class CarriedBytes implements NetworkObserver {
 
     @Override
     public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        count(deliveredBytes, from, to, message);
+        if (message instanceof Chunk chunk && !isRepeat(chunk, from, to)) {
+            count(deliveredBytes, from, to, message);
+        }
+    }
+
+    /** Returns whether a fault delivers the chunk for the second time. A receiver that numbers its messages drops that copy. */
+    @SuppressWarnings("ReferenceEquality") // the retry of a file has equal chunks
+    private boolean isRepeat(Chunk chunk, NodeId from, NodeId to) {
+        return dropsRepeats && lastDelivered.put(chunk.session().endAt(from, to), chunk) == chunk;
     }
 
     private static void count(Map<SessionRecord.Id, Long> totals, NodeId from, NodeId to, WireMessage message) {
         if (message instanceof Chunk chunk) {
-            var session = chunk.session();
-            var sender = new SessionRecord.Id(session.plan(), session.initiator(), session.index(), from, to);
+            var sender = chunk.session().endAt(from, to);
             totals.merge(sender, chunk.length(), Long::sum);
         }
     }

@@ -54,9 +54,9 @@ final class RangeCopies implements DiskObserver {
             var id = received.get();
             recordChange(
                     node,
-                    streams.recordDelivery(id.plan(), id.peer(), node),
+                    streams.recordDelivery(id.session().plan(), id.peer(), node),
                     bytes,
-                    streams.describe(id.plan(), id.peer()));
+                    streams.describe(id.session().plan(), id.peer()));
             return;
         }
 

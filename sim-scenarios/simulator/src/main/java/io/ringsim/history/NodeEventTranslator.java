@@ -119,7 +119,9 @@ public final class NodeEventTranslator {
                     session.sent().totalBytes(),
                     session.received().totalFiles(),
                     session.received().totalBytes(),
-                    operationId.getAsInt()));
+                    operationId.getAsInt(),
+                    session.id().attempt(),
+                    session.reusedBytes()));
         }
         return event instanceof RangeStreamer.SessionEnded ended
                 ? Optional.of(endOf(at, ended.session(), operation, operationId.getAsInt()))
@@ -142,7 +144,10 @@ public final class NodeEventTranslator {
                 session.received().bytes(),
                 session.retries(),
                 /* curve= */ List.of(),
-                operationId);
+                operationId,
+                session.id().attempt(),
+                session.reusedFiles(),
+                session.reusedBytes());
     }
 
     /** Returns the record that a stream event carries. */

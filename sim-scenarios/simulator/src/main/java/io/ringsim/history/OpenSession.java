@@ -3,6 +3,7 @@ package io.ringsim.history;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.SessionRecord;
+import io.ringsim.streaming.SessionId;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Retry;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class OpenSession {
     private static final double CURVE_TOLERANCE = 1 / 400.0;
 
     /** A file in transit. */
-    private record FileTransfer(NodeId from, TableId table, int session, int sequence) {}
+    private record FileTransfer(NodeId from, TableId table, SessionId session, int sequence) {}
 
     final RunEvent.SessionPrepared start;
     final Curve curve;
@@ -44,14 +45,14 @@ final class OpenSession {
         this.lastActivity = start.at();
         this.curve = new Curve(
                 start.at().toMillis(),
-                /* value= */ 0,
+                start.bytesReused(),
                 (start.bytesToSend() + start.bytesToReceive()) * CURVE_TOLERANCE);
     }
 
     void addReportedProgress(Duration now) {
         curve.add(
                 now.toMillis(),
-                records.values().stream()
+                SessionRecord.withoutReplaced(records.values()).stream()
                         .mapToLong(SessionRecord::progressBytes)
                         .sum());
     }
@@ -66,23 +67,27 @@ final class OpenSession {
     }
 
     void add(Duration now, NodeId from, Chunk chunk) {
-        var file = new FileTransfer(from, chunk.table(), chunk.session().index(), chunk.sequence());
-        advanceTo(now, file, chunk.offset() + chunk.length());
+        var file = new FileTransfer(from, chunk.table(), chunk.session(), chunk.sequence());
+        advanceTo(now, file, chunk.offset(), chunk.offset() + chunk.length());
     }
 
     /** Rewinds the progress of a damaged file to the offset from which it is retried. */
     void rewind(Duration now, NodeId from, Retry retry) {
         advanceTo(
-                now, new FileTransfer(from, retry.table(), retry.session().index(), retry.sequence()), retry.offset());
+                now,
+                new FileTransfer(from, retry.table(), retry.session(), retry.sequence()),
+                retry.offset(),
+                retry.offset());
     }
 
-    private void advanceTo(Duration now, FileTransfer file, long end) {
+    /** Moves a file to an offset. A file that is new to the session starts at {@code start}, after its reused bytes. */
+    private void advanceTo(Duration now, FileTransfer file, long start, long end) {
         if (!file.equals(currentFile)) {
             if (currentFile != null) {
                 offsets.put(currentFile, currentOffset);
             }
             currentFile = file;
-            currentOffset = offsets.getOrDefault(file, 0L);
+            currentOffset = offsets.getOrDefault(file, start);
         }
         long newBytes = end - currentOffset;
         currentOffset = end;

@@ -149,7 +149,7 @@ public final class RunActivity {
                 /* id= */ "",
                 start,
                 Optional.empty(),
-                List.of(start.at().toMillis(), 0L),
+                List.of(start.at().toMillis(), start.bytesReused()),
                 List.of()));
     }
 
@@ -171,7 +171,18 @@ public final class RunActivity {
                 return;
             }
             var start = new SessionPrepared(
-                    end.at(), end.node(), end.operation(), end.plan(), end.peer(), 0, 0, 0, 0, end.operationId());
+                    end.at(),
+                    end.node(),
+                    end.operation(),
+                    end.plan(),
+                    end.peer(),
+                    0,
+                    0,
+                    0,
+                    0,
+                    end.operationId(),
+                    end.attempt(),
+                    /* bytesReused= */ 0);
             sessions.add(new Session(operationIndex, id, start, Optional.of(end), curveOf(start, end), List.of()));
             return;
         }

@@ -156,16 +156,20 @@ public sealed interface RunEvent {
             long bytesToSend,
             int filesToReceive,
             long bytesToReceive,
-            int operationId)
+            int operationId,
+            int attempt,
+            long bytesReused)
             implements OfNode {
         @Override
         public Optional<String> logText() {
-            return Optional.of(operation + ": session with " + peer + " prepared"
-                    + formatDetails(
-                            formatSize("to receive", bytesToReceive),
-                            formatSize("to send", bytesToSend),
-                            formatCount("files to receive", filesToReceive),
-                            formatCount("files to send", filesToSend)));
+            return Optional.of(
+                    operation + ": session with " + peer + (attempt == 0 ? " prepared" : " continues the broken one")
+                            + formatDetails(
+                                    formatSize("reused", bytesReused),
+                                    formatSize("to receive", bytesToReceive),
+                                    formatSize("to send", bytesToSend),
+                                    formatCount("files to receive", filesToReceive),
+                                    formatCount("files to send", filesToSend)));
         }
     }
 
@@ -187,6 +191,7 @@ public sealed interface RunEvent {
      *
      * @param failure why it failed; empty if it did not
      * @param curve pairs of milliseconds and transferred bytes, one for each change of the rate; empty if unknown
+     * @param attempt the number of broken sessions that this one succeeds
      */
     @JsonTypeName("session-ended")
     @Value.Builder
@@ -205,7 +210,10 @@ public sealed interface RunEvent {
             long bytesReceived,
             int retries,
             List<Long> curve,
-            int operationId)
+            int operationId,
+            int attempt,
+            int filesReused,
+            long bytesReused)
             implements OfNode {
         /** The last state of a session. */
         public enum State {
@@ -241,7 +249,10 @@ public sealed interface RunEvent {
                     bytesSent,
                     bytesReceived,
                     retries,
-                    plan);
+                    plan,
+                    attempt,
+                    filesReused,
+                    bytesReused);
         }
 
         @Override

@@ -494,6 +494,9 @@ public record RunResult(
      *     ranges
      * @param failure why the session failed; empty if it did not
      * @param plan the ID of the session's stream plan
+     * @param attempt the number of broken sessions with the same plan and peer that this one succeeds
+     * @param filesReused the part of the files sent and received that the receiver had from earlier sessions
+     * @param bytesReused the bytes that the receiver had from earlier sessions, and that were therefore neither sent nor received
      */
     public record SessionRun(
             NodeId node,
@@ -507,7 +510,10 @@ public record RunResult(
             long bytesSent,
             long bytesReceived,
             int retries,
-            String plan) {}
+            String plan,
+            int attempt,
+            int filesReused,
+            long bytesReused) {}
 
     /**
      * The result of one check.

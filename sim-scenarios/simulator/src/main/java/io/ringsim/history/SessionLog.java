@@ -309,7 +309,9 @@ public final class SessionLog implements NetworkObserver {
         boolean isConnectionControl = message instanceof StreamMessage.Credit
                 || message instanceof StreamMessage.KeepAlive
                 || message instanceof StreamMessage.Listening;
-        return !isSecondInit && !isConnectionControl;
+        boolean hasKeptNothing =
+                message instanceof StreamMessage.Kept kept && kept.holdings().isEmpty();
+        return !isSecondInit && !isConnectionControl && !hasKeptNothing;
     }
 
     private static int rangeCount(StreamMessage streamMessage) {

@@ -89,6 +89,8 @@ final class StreamFlow {
     /** The progress of each session at its last event. */
     private final Map<SessionRecord.Id, Long> progressBySession = new HashMap<>();
 
+    private final Map<SessionRecord.Id, Long> reusedBySession = new HashMap<>();
+
     StreamFlow(RingInspector ring, LoadLog load, NodeInspector sender, NodeInspector receiver) {
         this.ring = ring;
         this.load = load;
@@ -142,7 +144,7 @@ final class StreamFlow {
     }
 
     void onReceived(RangeStreamer.Progress progress) {
-        long bytes = progress.session().received().progressBytes();
+        long bytes = progress.session().received().progressBytes() - reusedBytesOf(progress.session());
         var previousBytes = progressBySession.put(progress.session().id(), bytes);
         long arrived = bytes - (previousBytes == null ? 0 : previousBytes);
         if (arrived <= 0) {
@@ -153,6 +155,12 @@ final class StreamFlow {
         if (lastArrival.minus(chargedAt).compareTo(BATCH_INTERVAL) >= 0) {
             chargeBatch(lastArrival);
         }
+    }
+
+    /** Returns what a session has taken over when it began. Those bytes have used no link and no throttle. */
+    private long reusedBytesOf(SessionRecord session) {
+        return reusedBySession.computeIfAbsent(
+                session.id(), _ -> session.received().reusedBytes());
     }
 
     /** Returns the flow of the next sessions between the same nodes. */

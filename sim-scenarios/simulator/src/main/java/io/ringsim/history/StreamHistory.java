@@ -53,6 +53,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
      * @param changedTable a table of the session that an end had dropped or truncated, or had not yet created
      * @param hadDifferentRings whether the ends had different views of the ring when the session opened
      * @param rejectedFiles how often an end has found a received file corrupt
+     * @param isOutdatedSuccessor whether the session succeeds another, and the rings of its ends have changed since that began
      */
     public record Failure(
             String plan,
@@ -65,7 +66,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             Optional<LostConnection> lostConnection,
             Optional<TableId> changedTable,
             boolean hadDifferentRings,
-            int rejectedFiles) {}
+            int rejectedFiles,
+            boolean isOutdatedSuccessor) {}
 
     /**
      * A connection that the network reported as lost, or on which nothing that one end sent in the session arrived.
@@ -91,6 +93,11 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         private final Map<Direction, Duration> firstSendTimes = new LinkedHashMap<>();
         private int openEndCount;
         private int rejectedFiles;
+
+        /** The version of the initiator's ring when the first attempt opened. */
+        private int ringVersion;
+
+        private boolean isOutdatedSuccessor;
         private @Nullable Duration failedAt;
         /** An end that could not take part when the session opened, if there was one. */
         private @Nullable NodeId absentEnd;
@@ -98,19 +105,22 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         private @Nullable LostConnection lostConnection;
         private @Nullable TableId changedTable;
 
-        private Session(SessionKey key, Duration openedAt) {
+        private Session(Key key, Duration openedAt) {
             this.ends = List.of(key.node(), key.peer());
             this.openedAt = openedAt;
         }
     }
+
+    /** The initiator's end of a session, without the index among parallel ones. */
+    private record Key(String plan, NodeId node, NodeId peer, int attempt) {}
 
     private record Direction(NodeId from, NodeId to) {}
 
     private final RingInspector ring;
     private final ProcessHistory processes;
     private final boolean isConnectionShared;
-    private final Map<SessionKey, Session> sessions = new HashMap<>();
-    private final Map<SessionKey, Session> openSessions = new LinkedHashMap<>();
+    private final Map<Key, Session> sessions = new HashMap<>();
+    private final Map<Key, Session> openSessions = new LinkedHashMap<>();
     private final Map<Direction, Duration> lastArrivals = new HashMap<>();
 
     /**
@@ -124,8 +134,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         this.isConnectionShared = isConnectionShared;
     }
 
-    private static SessionKey key(SessionId id, NodeId node, NodeId peer) {
-        return new SessionKey(id.plan(), id.initiator(), node.equals(id.initiator()) ? peer : node);
+    private static Key key(SessionId id, NodeId node, NodeId peer) {
+        return new Key(id.plan(), id.initiator(), node.equals(id.initiator()) ? peer : node, id.attempt());
     }
 
     /** Records a step of either end of a session. */
@@ -154,14 +164,18 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
                     recordFirstLostConnection(session);
                 }
                 recordChangedTables(session);
+                session.isOutdatedSuccessor = key.attempt() > 0
+                        && session.ends.stream().anyMatch(end -> ringVersionOf(end) > session.ringVersion);
                 openSessions.remove(key);
             }
             default -> {}
         }
     }
 
-    private Session newSession(SessionKey key) {
+    private Session newSession(Key key) {
         var session = new Session(key, ring.now());
+        var first = sessions.get(new Key(key.plan(), key.node(), key.peer(), /* attempt= */ 0));
+        session.ringVersion = first == null ? ringVersionOf(key.node()) : first.ringVersion;
         for (var end : session.ends) {
             var state = ring.peekState(ring.node(end));
             if (state.isEmpty() || isAbsent(state.get(), end.equals(key.peer()))) {
@@ -171,6 +185,12 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             }
         }
         return session;
+    }
+
+    private int ringVersionOf(NodeId node) {
+        return ring.peekState(ring.node(node))
+                .map(state -> state.knowledge().loggedRingVersion().orElse(0))
+                .orElse(0);
     }
 
     /** Returns whether a running end is still starting, or is a peer that has lost its disk and has not been replaced. */
@@ -218,11 +238,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     @Override
     public void onEvent(Duration now, Node.Event event) {
         if (event instanceof Node.Streamed streamed && streamed.event() instanceof RangeStreamer.SessionEnded ended) {
-            var peer = ended.result().peer();
-            var asInitiator = sessions.get(new SessionKey(ended.plan(), streamed.node(), peer));
-            var session = asInitiator != null
-                    ? asInitiator
-                    : sessions.get(new SessionKey(ended.plan(), peer, streamed.node()));
+            var id = ended.session().id();
+            var session = sessions.get(key(SessionId.of(id), id.node(), id.peer()));
             if (session != null) {
                 session.causes.add(ended.result().cause());
             }
@@ -301,15 +318,15 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
 
     /** Returns the facts about a session of this run that has failed. */
     public Failure failureOf(RunResult.SessionRun run) {
-        return failureOf(new SessionKey(run.plan(), run.node(), run.peer()), run.started(), run.ended());
+        return failureOf(new Key(run.plan(), run.node(), run.peer(), run.attempt()), run.started(), run.ended());
     }
 
     /** Returns the facts about a failed session, given the id of the initiator's end and its times. */
     public Failure failureOf(SessionRecord.Id id, Duration started, Duration ended) {
-        return failureOf(new SessionKey(id.plan(), id.node(), id.peer()), started, ended);
+        return failureOf(new Key(id.plan(), id.node(), id.peer(), id.attempt()), started, ended);
     }
 
-    private Failure failureOf(SessionKey key, Duration started, Duration ended) {
+    private Failure failureOf(Key key, Duration started, Duration ended) {
         var session = sessions.getOrDefault(key, new Session(key, started));
         var failedAt = session.failedAt == null ? ended : session.failedAt;
         return new Failure(
@@ -323,6 +340,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
                 Optional.ofNullable(session.lostConnection),
                 Optional.ofNullable(session.changedTable),
                 areDifferent(session.views),
-                session.rejectedFiles);
+                session.rejectedFiles,
+                session.isOutdatedSuccessor);
     }
 }

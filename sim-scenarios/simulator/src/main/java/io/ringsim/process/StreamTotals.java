@@ -55,9 +55,10 @@ public final class StreamTotals {
         return sum(session -> session.id().peer().equals(peer) ? session.sent().totalBytes() : 0);
     }
 
-    /** {@return whether any session has failed} */
+    /** {@return whether any session has failed, and no successor has taken over} */
     public boolean hasFailedSession() {
-        return sessions.values().stream().anyMatch(session -> session.failure().isPresent());
+        return SessionRecord.withoutReplaced(sessions.values()).stream()
+                .anyMatch(session -> session.failure().isPresent());
     }
 
     /** {@return whether at least this share of the {@link #totalBytes} has been transferred} */
@@ -101,6 +102,8 @@ public final class StreamTotals {
     }
 
     private long sum(ToLongFunction<SessionRecord> amount) {
-        return sessions.values().stream().mapToLong(amount).sum();
+        return SessionRecord.withoutReplaced(sessions.values()).stream()
+                .mapToLong(amount)
+                .sum();
     }
 }

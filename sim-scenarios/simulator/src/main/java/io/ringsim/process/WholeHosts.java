@@ -64,6 +64,9 @@ final class WholeHosts implements Deployment {
      * messages stay on Artery, because they must not overtake the handshake.
      */
     private static boolean isOfSizeOnlyTable(WireMessage message) {
+        if (message instanceof StreamMessage.Numbered numbered) {
+            return numbered.lane() != StreamMessage.Numbered.Lane.CONTROL;
+        }
         return message instanceof StreamMessage.File || message instanceof StreamMessage.Chunk || message.hasArrived();
     }
 

@@ -67,7 +67,7 @@ record FailureOrigins(RunParts parts) {
      * plans. Omits the sessions that were cancelled, as they are when another session of their plan fails.
      */
     private Optional<End> decisiveEnd(TrackedOperation operation) {
-        var ends = operation.progress().sessions().stream()
+        var ends = SessionRecord.withoutReplaced(operation.progress().sessions()).stream()
                 .flatMap(session -> parts.ring.streams().end(session.id()).stream())
                 .toList();
         var lastPlans = new HashMap<NodeId, String>();

@@ -48,7 +48,7 @@ record RingWatchers(
                 new StrictSources(ring, invariants, settings.operations().consistentRangeMovement()),
                 new SendingRates(ring),
                 new SendWindows(ring),
-                new CarriedBytes());
+                new CarriedBytes(settings.streaming().resumesStreams()));
     }
 
     void subscribe(RunningRing ring, InvariantChecks invariants) {

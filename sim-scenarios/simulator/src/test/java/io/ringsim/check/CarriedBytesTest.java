@@ -36,7 +36,7 @@ class CarriedBytesTest {
         var channel = new Channel<>("streaming", StreamMessage.class, Channel.Guarantee.RELIABLE);
         var chunk = new StreamMessage.Chunk(
                 new SessionId("plan", SENDER, 0), new TableId("shop", "orders"), 0, 0, 100, false, false, Bytes.EMPTY);
-        var carried = new CarriedBytes();
+        var carried = new CarriedBytes(/* dropsRepeats= */ false);
         carried.onSent(SENDER, RECEIVER, channel, chunk);
         carried.onSent(SENDER, RECEIVER, channel, chunk);
         carried.onDelivered(SENDER, RECEIVER, channel, chunk);

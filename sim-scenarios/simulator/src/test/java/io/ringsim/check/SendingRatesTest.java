@@ -25,7 +25,10 @@ class SendingRatesTest {
                 bytes,
                 0,
                 0,
-                "plan");
+                "plan",
+                0,
+                0,
+                0);
     }
 
     private static List<String> tooFast(SessionRun... sessions) {

@@ -85,7 +85,7 @@ class EventJsonTest {
                         "'kind':'operation-ended','node':'n3','operation':'bootstrap','outcome':'failed','reason':'n3 crashed'",
                         "n3 bootstrap ended: failed (n3 crashed)"),
                 new Example(
-                        new RunEvent.SessionPrepared(AT, N3, "bootstrap", "p", N1, 0, 0, 2, 1_024, 0),
+                        new RunEvent.SessionPrepared(AT, N3, "bootstrap", "p", N1, 0, 0, 2, 1_024, 0, 0, 0),
                         "'kind':'session-prepared','node':'n3','bytes_to_receive':'1024','files_to_receive':'2',"
                                 + "'operation':'bootstrap','peer':'n1','plan':'p'",
                         "n3 bootstrap: session with n1 prepared (to receive 1 KiB, files to receive 2)"),
@@ -104,6 +104,9 @@ class EventJsonTest {
                                 12 << 20,
                                 0,
                                 List.of(5L, 0L),
+                                0,
+                                0,
+                                0,
                                 0),
                         "'kind':'session-ended','node':'n3','bytes_received':'12582912','curve':'5 0',"
                                 + "'operation':'bootstrap','peer':'n1','plan':'p','state':'COMPLETE'",

@@ -139,7 +139,10 @@ final class Samples {
                         0,
                         GIB,
                         3,
-                        "plan"));
+                        "plan",
+                        0,
+                        0,
+                        0));
         operations.set(
                 0,
                 new OperationRun(
@@ -199,7 +202,8 @@ final class Samples {
         var node = new NodeId(name.replaceAll("\\s", "~"));
         var there = new NodeRun(
                 node, new Location(name, name), List.of(new Token.StringToken(name)), name, true, 1, 2, 3, 0.5);
-        var session = new SessionRun(node, node, name, name, Duration.ZERO, Duration.ofSeconds(1), 1, 2, 3, 4, 5, name);
+        var session = new SessionRun(
+                node, node, name, name, Duration.ZERO, Duration.ofSeconds(1), 1, 2, 3, 4, 5, name, 0, 0, 0);
         var operation = new OperationRun(
                 name,
                 node,
@@ -295,7 +299,10 @@ final class Samples {
                     joins ? 0 : bytes,
                     joins ? bytes : 0,
                     random.nextInt(10) == 0 ? 1 : 0,
-                    "plan"));
+                    "plan",
+                    0,
+                    0,
+                    0));
         }
         return new OperationRun(
                 operation,
@@ -332,6 +339,9 @@ final class Samples {
                         session.bytesReceived(),
                         0,
                         List.of(),
+                        0,
+                        0,
+                        0,
                         0));
             }
             events.add(state(operation, run));

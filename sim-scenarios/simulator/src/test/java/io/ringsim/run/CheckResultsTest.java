@@ -28,6 +28,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.SizedData;
 import io.ringsim.storage.StreamStore;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckResult.Status;
@@ -268,21 +269,28 @@ class CheckResultsTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.9, 2})
     void aStreamedFileThatChangesItsSizeIsDetected(double factor) {
-        UnaryOperator<LocalStore.Command> resize = command -> command instanceof StreamStore.Seal seal
-                        && seal.sequence() == 1
-                ? new StreamStore.Seal(
-                        seal.id(),
-                        1,
-                        seal.coverage(),
-                        SizedData.of(
-                                seal.coverage(), seal.data().pieces().get(0).times(), (long)
-                                        (factor * seal.data().bytes())),
-                        seal.replyTo())
-                : command;
+        UnaryOperator<LocalStore.Command> resize =
+                command -> command instanceof StreamStore.Seal seal && seal.sequence() == 1
+                        ? new StreamStore.Seal(seal.id(), 1, resized(seal.file(), factor), seal.replyTo())
+                        : command;
 
         var run = run(SIZES + JOIN, parts -> new Doctored(parts, resize, UnaryOperator.identity()));
 
         assertThat(run.reason()).startsWith("bytes are conserved: n5 has ");
+    }
+
+    private static StreamableFile resized(StreamableFile file, double factor) {
+        var data = SizedData.of(file.sections(), file.data().pieces().get(0).times(), (long)
+                (factor * file.data().bytes()));
+        return new StreamableFile(
+                file.table(),
+                file.sstable(),
+                file.sections(),
+                file.bytes(),
+                file.stored(),
+                file.components(),
+                data,
+                file.identity());
     }
 
     @Test

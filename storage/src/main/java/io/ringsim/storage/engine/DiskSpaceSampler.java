@@ -21,9 +21,12 @@ final class DiskSpaceSampler {
     private final Disk disk;
     private final CommitLog log;
     private final DiskWorkMetrics work;
+    private final MemtablePool memory;
+    private volatile Runnable reclaim = () -> {};
     private volatile Space space = new Space(Long.MAX_VALUE, new LogUsage(0, 0), false);
 
-    DiskSpaceSampler(Disk disk, CommitLog log, DiskWorkMetrics work) {
+    DiskSpaceSampler(Disk disk, CommitLog log, DiskWorkMetrics work, MemtablePool memory) {
+        this.memory = memory;
         this.disk = disk;
         this.log = log;
         this.work = work;
@@ -36,6 +39,9 @@ final class DiskSpaceSampler {
     void measure() {
         try {
             long free = disk.freeBytes();
+            if (work.takeRanOutOfSpace() || free < neededBytes(free)) {
+                reclaim.run();
+            }
             if (space.isFull() && free >= Reserve.FREE_MIN) {
                 work.clearFailure();
             }
@@ -43,6 +49,16 @@ final class DiskSpaceSampler {
         } catch (IOException failure) {
             work.recordFailure(failure);
         }
+    }
+
+    void onLowSpace(Runnable task) {
+        reclaim = task;
+    }
+
+    /** Returns the space for the memtables, and for two more intervals in which the disk fills as fast as in the last one. */
+    private long neededBytes(long free) {
+        long consumed = space.freeBytes() == Long.MAX_VALUE ? 0 : Math.max(0, space.freeBytes() - free);
+        return 2 * (Reserve.FREE_MIN + consumed) + memory.usedBytes();
     }
 
     /**

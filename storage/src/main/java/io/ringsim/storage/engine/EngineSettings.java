@@ -33,6 +33,7 @@ import org.immutables.value.Value;
  *     replay can tell damage to the newest entries from a torn write (default true)
  * @param rejectsOversizedStreams whether an incoming stream is rejected at its start if it does not fit on the disk
  *     beside the other streams (default true)
+ * @param keepsStreamedFiles whether a start looks for the files that failed stream sessions have left for reuse (default true)
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
@@ -53,6 +54,7 @@ public record EngineSettings(
         boolean salvagesCorruptTables,
         boolean marksSyncedPosition,
         boolean rejectsOversizedStreams,
+        boolean keepsStreamedFiles,
         AutoSnapshot autoSnapshot,
         ResourceLimits limits)
         implements WithEngineSettings {
@@ -112,6 +114,7 @@ public record EngineSettings(
                 /* salvagesCorruptTables= */ true,
                 /* marksSyncedPosition= */ true,
                 /* rejectsOversizedStreams= */ true,
+                /* keepsStreamedFiles= */ true,
                 AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }

@@ -77,7 +77,7 @@ public final class StorageEngine implements Closeable {
         this.replayReport = replayReport;
         this.diskLock = diskLock;
         this.log = recoveredLog.log();
-        this.sampler = new DiskSpaceSampler(context.disk(), log, context.work());
+        this.sampler = new DiskSpaceSampler(context.disk(), log, context.work(), context.memory());
         this.sync = new LogSync(log, context, settings.sync(), this::schedulePeriodic);
 
         var flushTriggers = new FlushTriggers(settings, context.memory(), tables);
@@ -291,6 +291,11 @@ public final class StorageEngine implements Closeable {
 
     public boolean rejectsOversizedStreams() {
         return settings.rejectsOversizedStreams();
+    }
+
+    /** Sets the task that frees space when the disk is about to be full. It runs on a disk thread, and may block. */
+    public void onLowSpace(Runnable reclaim) {
+        sampler.onLowSpace(reclaim);
     }
 
     /** Returns the free space of all data directories, in bytes. Blocks on the disk. */

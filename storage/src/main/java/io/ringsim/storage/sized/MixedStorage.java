@@ -93,6 +93,13 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
                                 select.tables(),
                                 replyTo),
                         MixedStorage::mergeSelections);
+            case StreamStore.ListKept list ->
+                askBoth(
+                        StreamStore.Kept.class,
+                        list.replyTo(),
+                        replyTo -> new StreamStore.ListKept(
+                                list.session(), list.origin(), list.ranges(), list.tables(), replyTo),
+                        MixedStorage::mergeKept);
             case LocalStore.GetLoad get ->
                 askBoth(LocalStore.Load.class, get.replyTo(), LocalStore.GetLoad::new, MixedStorage::addLoads);
             case Maintenance.Cleanup cleanup ->
@@ -149,7 +156,16 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
                 || command instanceof Maintenance.ResumeRanges
                 || command instanceof Maintenance.SetCompactionThroughput
                 || command instanceof StreamStore.ReleaseAll
+                || command instanceof StreamStore.Retain
+                || command instanceof StreamStore.Forget
                 || command instanceof StreamStore.Abort;
+    }
+
+    private static StreamStore.Kept mergeKept(StreamStore.Kept first, StreamStore.Kept second) {
+        var committed = new TreeMap<>(first.committed());
+        committed.putAll(second.committed());
+        return new StreamStore.Kept(
+                Stream.concat(first.files().stream(), second.files().stream()).toList(), committed);
     }
 
     private static StreamStore.Selected mergeSelections(StreamStore.Selected first, StreamStore.Selected second) {
@@ -176,7 +192,9 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
     private static Maintenance.OpenResources addResources(
             Maintenance.OpenResources first, Maintenance.OpenResources second) {
         return new Maintenance.OpenResources(
-                first.references() + second.references(), first.temporaries() + second.temporaries());
+                first.references() + second.references(),
+                first.temporaries() + second.temporaries(),
+                first.kept() + second.kept());
     }
 
     /**

@@ -7,6 +7,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.DiskFaults;
+import io.ringsim.storage.FileIdentity;
+import io.ringsim.storage.KeptFiles;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.SizedData;
 import io.ringsim.storage.StreamStore;
@@ -34,7 +36,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The persistent state of a size-only store, which outlives the node's process. A restarted node finds its SSTables and
- * its node record here. Partly received files are deleted at startup. Not thread-safe.
+ * its node record here. Partly received files are deleted at startup, and whole ones unless they are kept. Not thread-safe.
  *
  * <p>This class coordinates the parts that share the disk's space: the SSTables ({@link SizedFiles}), the incoming
  * streams ({@link SizedIncomingFiles}) and the {@link SetAsideData}. A change is recorded according to its kind:
@@ -117,7 +119,7 @@ public final class SizedDisk {
         nextChangeTask = () -> {};
         onCompactionDue = checkCompactions;
         recordPeak();
-        incoming.clear();
+        incoming.onRestart(now());
         files.setStreamed(isStreamed);
         applyChange(SizedFiles::abandonRewrites);
     }
@@ -188,9 +190,37 @@ public final class SizedDisk {
         this.otherDataBytes = otherDataBytes;
     }
 
-    /** Returns the free space in bytes. */
+    /** Returns the free space in bytes. It includes that of the idle kept files, which give way when it is needed. */
     public long freeBytes() {
-        return faults.isFull() ? 0 : Math.max(0, settings.capacity() - usedBytes() - otherDataBytes.getAsLong());
+        return faults.isFull() ? 0 : Math.max(0, unusedBytes() + incoming.kept().idleBytes());
+    }
+
+    private long unusedBytes() {
+        return settings.capacity() - usedBytes() - otherDataBytes.getAsLong();
+    }
+
+    /** Deletes the idle kept files if other files have taken their space. */
+    private void maybeEvictKeptFiles() {
+        if (incoming.kept().idleBytes() > 0 && (faults.isFull() || unusedBytes() < 0)) {
+            incoming.kept().evict();
+        }
+    }
+
+    private Duration now() {
+        return Duration.ofNanos(clock.getAsLong());
+    }
+
+    /** Applies a change to the kept files, and returns the time until the next of them expires. */
+    Optional<Duration> changeKept(Consumer<KeptFiles<?>> change) {
+        if (incoming.kept().all().isEmpty()) {
+            change.accept(incoming.kept());
+            return Optional.empty();
+        }
+        recordPeak();
+        change.accept(incoming.kept());
+        var untilExpiry = incoming.kept().expire(now());
+        maybeJournalGradualChange();
+        return untilExpiry;
     }
 
     /** Returns the bytes of all files of the size-only tables, and of their hints. */
@@ -252,6 +282,7 @@ public final class SizedDisk {
 
     /** Updates the peaks with the current usage. Must be called before any space is freed. */
     private void recordPeak() {
+        maybeEvictKeptFiles();
         audit.check(usedBytes() - hintBytes);
         peaks.record(clock.getAsLong(), usage());
     }
@@ -290,6 +321,7 @@ public final class SizedDisk {
      * Adds a journal entry if the used space has changed by more than {@link #JOURNAL_RESOLUTION} since the last entry.
      */
     private void maybeJournalGradualChange() {
+        maybeEvictKeptFiles();
         if (Math.abs(usedWithoutUncertainCopies() - journaledBytes) > JOURNAL_RESOLUTION * journaledBytes) {
             addToJournal(Change.NONE);
         }
@@ -394,8 +426,8 @@ public final class SizedDisk {
     }
 
     /** Opens an incoming stream. If its bytes fail the disk space check, its first write fails. */
-    void beginStream(ReceiveId id, long bytes) {
-        incoming.begin(id, bytes);
+    void beginStream(ReceiveId id, long bytes, List<FileIdentity> reused) {
+        incoming.begin(id, bytes, reused);
         long compactionBytes = rewrites().remainingBytes();
         if (settings.refusesStream(incoming.outstandingBytes() + compactionBytes, freeBytes())) {
             incoming.reject(
@@ -417,8 +449,12 @@ public final class SizedDisk {
     }
 
     /** Makes all sealed files live and deletes the unsealed ones. Returns the number of new SSTables. */
-    int commitStream(ReceiveId id) {
-        var contents = incoming.remove(id);
+    int commitStream(StreamStore.Commit commit) {
+        var id = commit.id();
+        var sealed = incoming.remove(id);
+        commit.requireSelection(sealed);
+        incoming.kept().onCommitted(id, commit.incomplete(), now());
+        var contents = sealed.stream().map(StreamableFile::data).toList();
         files.add(id.table(), contents, Origin.STREAMED);
         publishChange(
                 ring.isUncertain(id.table()) ? journal.recordArrival(id.table(), id.peer(), contents) : Change.NONE);
@@ -426,10 +462,10 @@ public final class SizedDisk {
         return contents.size();
     }
 
-    /** Deletes the files of all streams of a session that are not committed. */
-    void abortStreamSession(String plan, NodeId peer, int session) {
+    /** Keeps or deletes the files of all streams of a session that are not committed. */
+    void abortStreamSession(StreamStore.Abort abort) {
         recordPeak();
-        incoming.abort(plan, peer, session);
+        incoming.abort(abort.session(), abort.unfinished(), now());
         maybeJournalGradualChange();
     }
 

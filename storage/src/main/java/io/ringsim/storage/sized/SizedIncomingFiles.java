@@ -1,9 +1,15 @@
 package io.ringsim.storage.sized;
 
 import io.ringsim.probe.Assertion;
-import io.ringsim.ring.NodeId;
+import io.ringsim.storage.FileIdentity;
+import io.ringsim.storage.KeptFiles;
 import io.ringsim.storage.ReceiveId;
-import io.ringsim.storage.SizedData;
+import io.ringsim.storage.ReceiveId.Session;
+import io.ringsim.storage.StreamStore;
+import io.ringsim.storage.StreamableFile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,22 +19,36 @@ import java.util.TreeMap;
 
 /** The incoming files of a size-only store. They occupy disk space, but are not visible to reads. */
 final class SizedIncomingFiles {
-    /** An incoming file and its size so far. A sealed file is complete and fsynced. */
-    record Temporary(long bytes, boolean sealed, SizedData data) {
-        Temporary plus(long length) {
-            return new Temporary(bytes + length, /* sealed= */ false, data);
+    /**
+     * An incoming file and its size so far.
+     *
+     * @param sealed the file, if it is complete and fsynced
+     */
+    record Temporary(long bytes, Optional<StreamableFile> sealed) {
+        static Temporary unsealed(long bytes) {
+            return new Temporary(bytes, Optional.empty());
         }
     }
-
-    private static final Temporary EMPTY = new Temporary(/* bytes= */ 0, /* sealed= */ false, SizedData.NONE);
 
     /** The files of each open stream, by their sequence numbers. */
     private final Map<ReceiveId, SortedMap<Integer, Temporary>> files = new LinkedHashMap<>();
 
     private final Map<ReceiveId, Long> announcedBytes = new LinkedHashMap<>();
     private final Map<ReceiveId, String> rejections = new LinkedHashMap<>();
+    private KeptFiles<Temporary> kept = newKeptFiles();
+
+    /** The size of all files, also of the kept ones. */
     private long bytes;
+
     private long announcedTotal;
+
+    private KeptFiles<Temporary> newKeptFiles() {
+        return new KeptFiles<>(file -> bytes -= file.bytes());
+    }
+
+    KeptFiles<Temporary> kept() {
+        return kept;
+    }
 
     long bytes() {
         return bytes;
@@ -37,20 +57,34 @@ final class SizedIncomingFiles {
     /** Returns what {@link #bytes} should, by adding up the files. */
     long sumOfFiles() {
         return files.values().stream()
-                .flatMap(stream -> stream.values().stream())
-                .mapToLong(Temporary::bytes)
-                .sum();
+                        .flatMap(stream -> stream.values().stream())
+                        .mapToLong(Temporary::bytes)
+                        .sum()
+                + keptBytes();
+    }
+
+    private long keptBytes() {
+        return kept.all().stream().mapToLong(entry -> entry.handle().bytes()).sum();
     }
 
     int count() {
         return files.values().stream().mapToInt(Map::size).sum();
     }
 
-    void begin(ReceiveId id, long size) {
+    /** Opens a stream, which brings {@code size} bytes besides those of the kept files that it reuses. */
+    void begin(ReceiveId id, long size, List<FileIdentity> reused) {
         files.putIfAbsent(id, new TreeMap<>());
         withdraw(id);
-        announcedBytes.put(id, size);
-        announcedTotal += size;
+        long announced = size;
+        for (var identity : reused) {
+            var file = kept.take(id.session(), identity)
+                    .map(KeptFiles.Entry::handle)
+                    .orElse(Temporary.unsealed(0));
+            filesOf(id).put(filesOf(id).size(), file);
+            announced += file.bytes();
+        }
+        announcedBytes.put(id, announced);
+        announcedTotal += announced;
     }
 
     /** Rejects an open stream, so that none of its files can be written. */
@@ -65,7 +99,7 @@ final class SizedIncomingFiles {
 
     /** Returns the bytes that the accepted streams have announced but not yet written. */
     long outstandingBytes() {
-        return Math.max(0, announcedTotal - bytes);
+        return Math.max(0, announcedTotal - (bytes - keptBytes()));
     }
 
     private void withdraw(ReceiveId id) {
@@ -78,7 +112,7 @@ final class SizedIncomingFiles {
     }
 
     void append(ReceiveId id, int sequence, long length) {
-        filesOf(id).merge(sequence, EMPTY.plus(length), (file, added) -> file.plus(added.bytes()));
+        filesOf(id).put(sequence, Temporary.unsealed(receivedBytes(id, sequence) + length));
         bytes += length;
     }
 
@@ -94,34 +128,73 @@ final class SizedIncomingFiles {
         }
     }
 
-    void seal(ReceiveId id, int sequence, SizedData data) {
+    boolean isSealed(ReceiveId id, int sequence) {
+        return Optional.ofNullable(filesOf(id).get(sequence))
+                .flatMap(Temporary::sealed)
+                .isPresent();
+    }
+
+    void seal(ReceiveId id, int sequence, StreamableFile file) {
         discard(id, sequence);
-        filesOf(id).put(sequence, new Temporary(data.bytes(), /* sealed= */ true, data));
-        bytes += data.bytes();
+        filesOf(id).put(sequence, new Temporary(file.data().bytes(), Optional.of(file)));
+        bytes += file.data().bytes();
     }
 
     /** Removes all incoming files of one table and session, and returns the sealed ones. */
-    List<SizedData> remove(ReceiveId id) {
-        var removed = filesOf(id).values();
+    List<StreamableFile> remove(ReceiveId id) {
+        var removed = detach(id).values();
+        bytes -= removed.stream().mapToLong(Temporary::bytes).sum();
+        Assertion.DISK_USE_IS_SUM_OF_PARTS.check(
+                !files.isEmpty() || bytes == keptBytes(), "%s incoming bytes belong to no file", bytes);
+        return removed.stream().flatMap(file -> file.sealed().stream()).toList();
+    }
+
+    private SortedMap<Integer, Temporary> detach(ReceiveId id) {
+        var detached = filesOf(id);
         files.remove(id);
         withdraw(id);
         rejections.remove(id);
-        bytes -= removed.stream().mapToLong(Temporary::bytes).sum();
-        Assertion.DISK_USE_IS_SUM_OF_PARTS.check(
-                bytes == 0 || !files.isEmpty(), "%s incoming bytes belong to no file", bytes);
-        return removed.stream().filter(Temporary::sealed).map(Temporary::data).toList();
+        return detached;
     }
 
-    void abort(String plan, NodeId peer, int session) {
+    /** Ends a session. If it keeps its files, the sealed and the given unfinished ones remain. */
+    void abort(Session session, List<StreamStore.Unfinished> unfinished, Duration now) {
+        var entries = new ArrayList<KeptFiles.Entry<Temporary>>();
         for (var id : List.copyOf(files.keySet())) {
-            if (id.belongsTo(plan, peer, session)) {
-                remove(id);
+            if (id.session().equals(session)) {
+                var started = new HashMap<Integer, StreamableFile>();
+                unfinished.stream()
+                        .filter(file -> file.file().table().equals(id.table()))
+                        .forEach(file -> started.put(file.sequence(), file.file()));
+                detach(id)
+                        .forEach((sequence, temporary) -> temporary
+                                .sealed()
+                                .or(() -> Optional.ofNullable(started.get(sequence)))
+                                .flatMap(file -> kept.describe(
+                                        session,
+                                        file,
+                                        temporary.sealed().isPresent() ? file.bytes() : temporary.bytes()))
+                                .ifPresentOrElse(
+                                        file -> entries.add(new KeptFiles.Entry<>(file, temporary, now)),
+                                        () -> bytes -= temporary.bytes()));
             }
         }
+        kept.end(session, entries);
     }
 
-    void clear() {
-        List.copyOf(files.keySet()).forEach(this::remove);
+    /** Ends the sessions of a process that has ended. Only the sealed files that are kept survive it. */
+    void onRestart(Duration now) {
+        files.keySet().stream()
+                .map(ReceiveId::session)
+                .distinct()
+                .toList()
+                .forEach(session -> abort(session, List.of(), now));
+        var survivors = kept.all().stream()
+                .filter(entry -> entry.handle().sealed().isPresent())
+                .toList();
+        kept = newKeptFiles();
+        survivors.forEach(kept::add);
+        bytes = keptBytes();
     }
 
     private SortedMap<Integer, Temporary> filesOf(ReceiveId id) {

@@ -56,9 +56,10 @@ public record SizedSSTable(TableId table, String name, SizedData data, Origin or
         boolean isEntire = model.entireSSTables() && part.equals(data);
         long sectionBytes =
                 Math.max(1, Math.round(Math.min((double) bytes(), part.bytes() + surplus) * shape.dataShare(model)));
-        return Optional.of(new StreamableFile(
+        return Optional.of(StreamableFile.of(
                 table,
                 name,
+                /* content= */ "",
                 part.coverage(),
                 isEntire ? bytes() : sectionBytes,
                 part.bytes(),

@@ -19,6 +19,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.KeptFiles;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.SuspendedRanges;
 import io.ringsim.storage.disk.DiskQueue;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,10 +61,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
     }
 
-    /** Signals that a compaction may be due, or that a snapshot may have expired. */
+    /** Signals that a compaction may be due, or that a snapshot or a kept file may have expired. */
     private enum Check implements Signal {
         COMPACTIONS,
-        SNAPSHOTS
+        SNAPSHOTS,
+        KEPT_FILES
     }
 
     /** The bytes that cleanups and compactions copy at a time, so that they share the disk with other work. */
@@ -101,6 +104,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     /** The time of the scheduled check for compactions, which runs only while a fault keeps the disk full. */
     private long nextCheckNanos;
 
+    private boolean isExpiryScheduled;
+
     private SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
         super(context);
         this.suspended = new SuspendedRanges(context.getSelf());
@@ -112,6 +117,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         disk.mount(clock::nanos, references::containsKey, () -> self.tell(Check.COMPACTIONS));
         disk.queue().clear(clock.nanos());
         expireSnapshots();
+        changeKept(_ -> {});
     }
 
     /** Returns the behavior of a store on the disk. Only one store may use a disk at a time. */
@@ -138,6 +144,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(StreamStore.Release.class, this::onRelease)
                 .onMessage(StreamStore.ReleaseAll.class, this::onReleaseAll)
                 .onMessage(StreamStore.Expect.class, noTombstones -> this)
+                .onMessage(StreamStore.ListKept.class, list -> changeKept(files -> files.list(list)))
+                .onMessage(
+                        StreamStore.Retain.class,
+                        retain -> changeKept(files -> files.retain(retain.session(), retain.selected())))
+                .onMessage(StreamStore.Forget.class, forget -> changeKept(files -> files.forget(forget.isUseless())))
+                .onMessageEquals(Check.KEPT_FILES, this::onExpiryDue)
                 .onMessage(StreamStore.Begin.class, this::onBegin)
                 .onMessage(StreamStore.Discard.class, this::onDiscard)
                 .onMessage(StreamStore.Seal.class, this::onSeal)
@@ -291,11 +303,25 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
     }
 
+    private Behavior<LocalStore.Command> changeKept(Consumer<KeptFiles<?>> change) {
+        var untilExpiry = disk.changeKept(change);
+        if (untilExpiry.isPresent() && !isExpiryScheduled) {
+            isExpiryScheduled = true;
+            getContext().scheduleOnce(untilExpiry.get(), getContext().getSelf(), Check.KEPT_FILES);
+        }
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onExpiryDue() {
+        isExpiryScheduled = false;
+        return changeKept(_ -> {});
+    }
+
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
         if (!settings.rejectsOversizedStreams()) {
-            disk.beginStream(begin.id(), begin.bytes());
+            disk.beginStream(begin.id(), begin.bytes(), begin.reused());
         } else if (!begin.rejectIfTooLarge(disk.incoming().outstandingBytes(), disk.freeBytes())) {
-            disk.beginStream(begin.id(), begin.stored());
+            disk.beginStream(begin.id(), begin.stored(), begin.reused());
         }
         return this;
     }
@@ -309,20 +335,30 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (!disk.incoming().isReceiving(seal.id())) {
             return this;
         }
+        if (disk.incoming().isSealed(seal.id(), seal.sequence())) {
+            return verify(seal);
+        }
         // The receiver builds the components that were not sent.
-        long missingBytes = seal.data().bytes() - disk.incoming().receivedBytes(seal.id(), seal.sequence());
+        long missingBytes = seal.file().data().bytes() - disk.incoming().receivedBytes(seal.id(), seal.sequence());
         if (!hasRoomFor(missingBytes)) {
             seal.replyTo().tell(NO_SPACE);
         } else {
-            disk.incoming().seal(seal.id(), seal.sequence(), seal.data());
+            disk.incoming().seal(seal.id(), seal.sequence(), seal.file());
             replyAfter(syncNanos(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
         }
         return this;
     }
 
+    /** Charges the time to read a kept file, whose checksums a real store verifies. */
+    private Behavior<LocalStore.Command> verify(StreamStore.Seal seal) {
+        long nanos = DiskQueue.nanosFor(seal.file().data().bytes(), settings.readBytesPerSecond());
+        replyAfter(nanos, seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
+        return this;
+    }
+
     private Behavior<LocalStore.Command> onCommit(StreamStore.Commit commit) {
         if (disk.incoming().isReceiving(commit.id())) {
-            int sstables = disk.commitStream(commit.id());
+            int sstables = disk.commitStream(commit);
             replyAfter(syncNanos(), commit.replyTo(), new StreamStore.Committed(commit.id(), sstables));
             if (disk.rewrites().hasIdleThread()) {
                 disk.pacer().end(); // the compaction of the new SSTables must not wait for a large step
@@ -333,7 +369,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onAbort(StreamStore.Abort abort) {
-        disk.abortStreamSession(abort.plan(), abort.peer(), abort.session());
+        disk.abortStreamSession(abort);
+        changeKept(_ -> {});
         // The aborted files have freed space for waiting compactions, unless an injected fault keeps the disk full.
         return disk.isRewriting() || disk.faults().isFull() ? this : continueRewrites();
     }
@@ -630,7 +667,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private Behavior<LocalStore.Command> onGetOpenResources(Maintenance.GetOpenResources get) {
         int open = references.values().stream().mapToInt(Integer::intValue).sum();
-        get.replyTo().tell(new Maintenance.OpenResources(open, disk.incomingFileCount()));
+        get.replyTo()
+                .tell(new Maintenance.OpenResources(
+                        open, disk.incomingFileCount(), disk.incoming().kept().countOfOperations()));
         return this;
     }
 

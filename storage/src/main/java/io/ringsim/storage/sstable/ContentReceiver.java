@@ -33,6 +33,9 @@ public final class ContentReceiver implements Closeable {
     private long receivedBytes;
     private boolean closed;
 
+    /** Whether a write has failed, after which the files may lack verified bytes. */
+    private boolean hasWriteFailed;
+
     private ContentReceiver(@Nullable ReceiveContext context, String name) {
         this.context = context;
         this.name = name;
@@ -54,6 +57,11 @@ public final class ContentReceiver implements Closeable {
     /** Creates a receiver that only counts the bytes, for a table that no longer exists. It cannot be finished. */
     public static ContentReceiver discarding() {
         return new ContentReceiver(null, "a file of an obsolete table");
+    }
+
+    /** Returns the ID of the new SSTable, or empty if the bytes are discarded. */
+    public Optional<SSTableId> id() {
+        return Optional.ofNullable(context).map(output -> output.components().id());
     }
 
     /** Returns the number of bytes received. */
@@ -83,6 +91,21 @@ public final class ContentReceiver implements Closeable {
     }
 
     /**
+     * Returns a receiver that continues after the verified bytes, or empty if the transfer cannot continue. This receiver is
+     * then closed, so that a late write of its session cannot reach the file.
+     */
+    public synchronized Optional<ContentReceiver> handOver() {
+        if (closed || hasWriteFailed || context == null) {
+            return Optional.empty();
+        }
+        var successor = new ContentReceiver(context, name);
+        successor.receivedBytes = rewind();
+        successor.decoder = decoder;
+        closed = true;
+        return Optional.of(successor);
+    }
+
+    /**
      * Consumes the next bytes of the stream.
      *
      * @throws CorruptFileException if the bytes are corrupt, or belong to another table
@@ -101,6 +124,9 @@ public final class ContentReceiver implements Closeable {
             }
         } catch (MalformedException | IllegalArgumentException cause) {
             throw corrupt(String.valueOf(cause.getMessage()), cause);
+        } catch (IOException failure) {
+            hasWriteFailed |= !(failure instanceof CorruptFileException);
+            throw failure;
         } finally {
             receivedBytes += offeredBytes - bytes.remaining();
         }

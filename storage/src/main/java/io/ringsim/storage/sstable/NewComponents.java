@@ -59,6 +59,10 @@ final class NewComponents {
         return file;
     }
 
+    SSTableId id() {
+        return id;
+    }
+
     WriteBehind writeBehind() {
         return writeBehind;
     }

@@ -79,6 +79,15 @@ public final class SSTableFiles {
         }
     }
 
+    /** Links the files of an SSTable under another id, the TOC last. Does not fsync the directory. */
+    public static void link(Disk disk, String from, SSTableId id, String to, SSTableId newId) throws IOException {
+        for (var component : Component.values()) {
+            if (disk.exists(path(from, id, component))) {
+                disk.link(path(from, id, component), path(to, newId, component));
+            }
+        }
+    }
+
     /** Returns the content of a TOC file: one component name per line. */
     static ByteBuffer formatToc(Collection<Component> components) {
         var text = new StringBuilder();

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,14 @@ public final class SSTableReader {
     public long digest() {
         return Integer.toUnsignedLong(
                 files.statistics().part(Component.DATA).orElseThrow().checksum());
+    }
+
+    /** Returns the sizes and checksums of the components, with the statistics of the rows. Equal for equal SSTables. */
+    public String describeContent() {
+        var body = files.statistics().write();
+        var bytes = new byte[body.remaining()];
+        body.get(bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 
     public Key first() {

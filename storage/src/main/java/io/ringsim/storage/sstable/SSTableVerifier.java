@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
@@ -27,10 +28,12 @@ public final class SSTableVerifier {
     private final Disk disk;
     private final String directory;
     private final SSTableId id;
+    private final BooleanSupplier isCancelled;
     private final List<CorruptFileException> problems = new ArrayList<>();
     private @Nullable Key lastIndexedKey;
 
-    private SSTableVerifier(Disk disk, String directory, SSTableId id) {
+    private SSTableVerifier(Disk disk, String directory, SSTableId id, BooleanSupplier isCancelled) {
+        this.isCancelled = isCancelled;
         this.disk = disk;
         this.directory = directory;
         this.id = id;
@@ -42,8 +45,20 @@ public final class SSTableVerifier {
      * @throws IOException if a read fails for a reason other than corruption
      */
     public static List<CorruptFileException> verify(Disk disk, String directory, SSTableId id) throws IOException {
-        var verifier = new SSTableVerifier(disk, directory, id);
+        var verifier = new SSTableVerifier(disk, directory, id, () -> false);
         verifier.runCheck(verifier::verifyAll);
+        return List.copyOf(verifier.problems);
+    }
+
+    /**
+     * Verifies each file of an SSTable against its checksum, like {@link #verify}, but decodes no row.
+     *
+     * @param isCancelled checked before each read; if it returns true, the method throws an {@link IOException}
+     */
+    public static List<CorruptFileException> verifyChecksums(
+            Disk disk, String directory, SSTableId id, BooleanSupplier isCancelled) throws IOException {
+        var verifier = new SSTableVerifier(disk, directory, id, isCancelled);
+        verifier.runCheck(verifier::verifyComponents);
         return List.copyOf(verifier.problems);
     }
 
@@ -71,15 +86,20 @@ public final class SSTableVerifier {
 
     /** Verifies each file by itself and, if all are intact, their content. Corrupt statistics end the verification. */
     private void verifyAll() throws IOException {
-        var stored = Statistics.read(disk, path(Component.STATISTICS));
-        for (var component : stored.allComponents()) {
-            runCheck(() -> verifyComponent(component, stored));
-        }
+        var stored = verifyComponents();
         if (problems.isEmpty()) {
             try (var files = OpenFiles.open(disk, directory, id, stored)) {
                 verifyContent(files);
             }
         }
+    }
+
+    private Statistics verifyComponents() throws IOException {
+        var stored = Statistics.read(disk, path(Component.STATISTICS));
+        for (var component : stored.allComponents()) {
+            runCheck(() -> verifyComponent(component, stored));
+        }
+        return stored;
     }
 
     private void verifyComponent(Component component, Statistics stored) throws IOException {
@@ -114,6 +134,9 @@ public final class SSTableVerifier {
             }
             var buffer = ByteBuffer.allocate((int) Math.min(READ_BYTES, size));
             for (long offset = 0; offset < size; ) {
+                if (isCancelled.getAsBoolean()) {
+                    throw new IOException(path + ": the verification was cancelled");
+                }
                 buffer.clear().limit((int) Math.min(buffer.capacity(), size - offset));
                 file.readFully(buffer, offset);
                 offset += buffer.position();

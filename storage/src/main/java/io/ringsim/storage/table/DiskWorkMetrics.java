@@ -2,9 +2,11 @@ package io.ringsim.storage.table;
 
 import io.ringsim.runtime.Clock;
 import io.ringsim.storage.disk.CorruptFileException;
+import io.ringsim.storage.disk.NoSpaceLeftException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ public final class DiskWorkMetrics {
     private final AtomicLong syncs = new AtomicLong();
     private final AtomicLong syncNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private final AtomicBoolean hasRunOutOfSpace = new AtomicBoolean();
     private volatile @Nullable Timestamped<String> latestFailure;
     private volatile @Nullable Timestamped<Long> slowestSyncNanos;
     private volatile @Nullable Long syncStartNanos;
@@ -92,10 +95,18 @@ public final class DiskWorkMetrics {
 
     /** Counts a failed write or fsync. Errors from corrupt or dropped tables are not disk failures, and are ignored. */
     public void recordFailure(IOException reason) {
+        if (reason instanceof NoSpaceLeftException) {
+            hasRunOutOfSpace.set(true);
+        }
         if (!(reason instanceof CorruptFileException || reason instanceof TableDroppedException)) {
             failures.incrementAndGet();
             latestFailure = new Timestamped<>(String.valueOf(reason.getMessage()), clock.nanos());
         }
+    }
+
+    /** Returns whether a write has found the disk full since the previous call. */
+    public boolean takeRanOutOfSpace() {
+        return hasRunOutOfSpace.getAndSet(false);
     }
 
     /** Forgets the latest failure, because a full disk has space again. A further failure is recorded as usual. */

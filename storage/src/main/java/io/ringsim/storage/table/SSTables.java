@@ -211,6 +211,28 @@ final class SSTables {
         return id;
     }
 
+    /** Links SSTables of another directory under new ids, and opens them. Leaves no link if it fails. */
+    List<SSTableReader> linkFrom(String source, List<SSTableId> sourceIds, TableMetadata table, Partitioner partitioner)
+            throws IOException {
+        var ids = new ArrayList<SSTableId>();
+        var readers = new ArrayList<SSTableReader>();
+        try {
+            for (var sourceId : sourceIds) {
+                ids.add(reserveId());
+                SSTableFiles.link(disk, source, sourceId, directory, ids.getLast());
+            }
+            disk.syncDirectory(directory);
+            for (var id : ids) {
+                readers.add(SSTableReader.open(disk, directory, id, table, partitioner));
+            }
+            return readers;
+        } catch (IOException failure) {
+            readers.forEach(SSTableReader::release);
+            ids.forEach(this::delete);
+            throw failure;
+        }
+    }
+
     /** Issues no generation below the given one, because a returned manifest has used them. */
     synchronized void skipTo(long generation) {
         if (nextGeneration.getAndAccumulate(generation, Math::max) < generation) {

@@ -26,6 +26,7 @@ import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.NoSpaceLeftException;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.ContentReceiver;
+import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableWriter;
 import java.io.IOException;
@@ -159,7 +160,7 @@ public final class TableStore {
         return view().sstables();
     }
 
-    Partitioner partitioner() {
+    public Partitioner partitioner() {
         return context.partitioner();
     }
 
@@ -553,13 +554,17 @@ public final class TableStore {
     /** Returns a receiver for a streamed SSTable. */
     public ContentReceiver beginReceiving() throws IOException {
         availability.check();
-        return ContentReceiver.create(
-                context.disk(),
-                sstables.directory(),
-                sstables.reserveId(),
-                table,
-                context.partitioner(),
-                context.writing());
+        return beginReceiving(sstables.directory(), sstables.reserveId());
+    }
+
+    /** Returns a receiver that writes to another directory, from which {@link #linkFrom} takes the SSTable. */
+    public ContentReceiver beginReceiving(String directory, SSTableId id) {
+        return ContentReceiver.create(context.disk(), directory, id, table, context.partitioner(), context.writing());
+    }
+
+    /** Durably links the SSTables of another directory into the table's, and opens them there for {@link #ingest}. */
+    public List<SSTableReader> linkFrom(String directory, List<SSTableId> ids) throws IOException {
+        return sstables.linkFrom(directory, ids, table, context.partitioner());
     }
 
     /** Returns a writer for a new SSTable, which becomes live only when it is passed to {@link #ingest}. */

@@ -22,9 +22,11 @@ import io.ringsim.spi.NodeRecord.Stage;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.FileIdentity;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.SizedData;
 import io.ringsim.storage.StreamStore;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.storage.WriteTimes;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,8 +43,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SizedStorageTest {
     private static final TableId TABLE = new TableId("shop", "orders");
     private static final NodeId PEER = new NodeId("n2");
-    private static final ReceiveId RECEIVING = new ReceiveId("plan", PEER, 0, TABLE);
-    private static final ReceiveId OTHER_COPY = new ReceiveId("plan", new NodeId("n3"), 0, TABLE);
+    private static final ReceiveId RECEIVING = new ReceiveId(new ReceiveId.Session("plan", PEER, 0), TABLE);
+    private static final ReceiveId OTHER_COPY =
+            new ReceiveId(new ReceiveId.Session("plan", new NodeId("n3"), 0), TABLE);
     private static final Coverage ALL = Coverage.of(List.of(range(0, 1000)));
     private static final int MIB = 1 << 20;
 
@@ -120,9 +123,9 @@ class SizedStorageTest {
         assertThat(chosen.files()).hasSize(3);
         assertThat(answers)
                 .containsSubsequence(
-                        new Maintenance.OpenResources(3, 0),
-                        new Maintenance.OpenResources(2, 0),
-                        new Maintenance.OpenResources(0, 0));
+                        new Maintenance.OpenResources(3, 0, 0),
+                        new Maintenance.OpenResources(2, 0, 0),
+                        new Maintenance.OpenResources(0, 0, 0));
     }
 
     @Test
@@ -132,12 +135,14 @@ class SizedStorageTest {
         for (int i = 0; i < 2; i++) {
             int sequence = i;
             tell(store, replyTo -> write(sequence, MIB, replyTo));
-            tell(store, replyTo -> new StreamStore.Seal(RECEIVING, sequence, ALL, newData(ALL, sequence, 3), replyTo));
+            tell(
+                    store,
+                    replyTo -> new StreamStore.Seal(RECEIVING, sequence, fileOf(newData(ALL, sequence, 3)), replyTo));
         }
         assertThat(disk.store().bytes()).isEqualTo(9 * MIB);
         assertThat(disk.incomingFileCount()).isEqualTo(2);
 
-        tell(store, replyTo -> new StreamStore.Commit(RECEIVING, replyTo));
+        tell(store, replyTo -> new StreamStore.Commit(RECEIVING, List.of(), FileIdentity.ZERO, replyTo));
 
         assertThat(answers.get(answers.size() - 1)).isEqualTo(new StreamStore.Committed(RECEIVING, 2));
         assertThat(disk.store().bytes()).isEqualTo(15 * MIB);
@@ -153,7 +158,7 @@ class SizedStorageTest {
         store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
 
-        store.tell(new StreamStore.Abort("plan", PEER, 0, false));
+        store.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false));
         tell(store, replyTo -> write(0, MIB, replyTo));
 
         assertThat(answers.get(1)).isInstanceOf(StreamStore.IoFailed.class);
@@ -262,10 +267,15 @@ class SizedStorageTest {
         store.tell(new StreamStore.Begin(RECEIVING, 0));
         for (int i = 0; i < mebibytes.length; i++) {
             var coverage = Coverage.of(List.of(range(100L * i, 100L * i + 100)));
-            store.tell(new StreamStore.Seal(
-                    RECEIVING, i, coverage, newData(coverage, i, mebibytes[i]), system.ignoreRef()));
+            store.tell(
+                    new StreamStore.Seal(RECEIVING, i, fileOf(newData(coverage, i, mebibytes[i])), system.ignoreRef()));
         }
-        store.tell(new StreamStore.Commit(RECEIVING, system.ignoreRef()));
+        store.tell(new StreamStore.Commit(RECEIVING, List.of(), FileIdentity.ZERO, system.ignoreRef()));
+    }
+
+    private static StreamableFile fileOf(SizedData data) {
+        return new StreamableFile(
+                TABLE, "sent", data.coverage(), data.bytes(), data.bytes(), 1, data, FileIdentity.ZERO);
     }
 
     private List<Long> fileSizes() {
@@ -292,9 +302,9 @@ class SizedStorageTest {
         store.tell(new StreamStore.Begin(id, 0));
         for (int i = 0; i < mebibytes.length; i++) {
             var coverage = Coverage.of(List.of(range(0, 100)));
-            store.tell(new StreamStore.Seal(id, i, coverage, newData(coverage, i, mebibytes[i]), system.ignoreRef()));
+            store.tell(new StreamStore.Seal(id, i, fileOf(newData(coverage, i, mebibytes[i])), system.ignoreRef()));
         }
-        store.tell(new StreamStore.Commit(id, system.ignoreRef()));
+        store.tell(new StreamStore.Commit(id, List.of(), FileIdentity.ZERO, system.ignoreRef()));
     }
 
     @ParameterizedTest

@@ -79,7 +79,7 @@ public final class NetworkTap {
             if (!from.equals(to)) {
                 inFlight(from, to, channel).add(message);
                 network.traffic().count(message.kind(), 1, message.wireBytes());
-                network.wire.observers.forEach(observer -> observer.onSent(from, to, channel, message));
+                network.wire.observers.forEach(observer -> observer.onSent(from, to, channel, message.payload()));
             }
             transport.send(from, to, channel, message);
         }
@@ -112,7 +112,7 @@ public final class NetworkTap {
         }
 
         private void deliver(NodeId from, WireMessage original, M received) {
-            network.wire.observers.forEach(observer -> observer.onDelivered(from, node, channel, original));
+            network.wire.observers.forEach(observer -> observer.onDelivered(from, node, channel, original.payload()));
             inbox.onMessage(from, received);
         }
 
@@ -135,7 +135,8 @@ public final class NetworkTap {
         }
 
         private void notifyDropped(NodeId from, WireMessage message, String reason) {
-            network.wire.observers.forEach(observer -> observer.onDropped(from, node, channel, message, reason));
+            network.wire.observers.forEach(
+                    observer -> observer.onDropped(from, node, channel, message.payload(), reason));
         }
 
         @Override

@@ -120,12 +120,12 @@ public final class SimulatedNetwork implements Network {
             return;
         }
         for (int i = 0; i < wire.observers.size(); i++) {
-            wire.observers.get(i).onSent(from, to, channel, message);
+            wire.observers.get(i).onSent(from, to, channel, message.payload());
         }
         // A message that a paced transfer has already carried skips the queues, unless a fault could affect it.
         if (message.hasArrived() && wire.links.isClear(sender, receiver)) {
             traffic.count(message.kind(), 1, message.wireBytes());
-            wire.observers.forEach(observer -> observer.onDelivered(from, to, channel, message));
+            wire.observers.forEach(observer -> observer.onDelivered(from, to, channel, message.payload()));
             wire.schedule(wire.now(), () -> wire.deliver(from, receiver, openChannel, message));
             return;
         }
@@ -138,7 +138,7 @@ public final class SimulatedNetwork implements Network {
         if (wire.codec != null) {
             var bytes = wire.codec.encode(flow.from.node, message);
             packet.encoded = bytes;
-            wire.observers.forEach(observer -> observer.onEncoded(message, bytes));
+            wire.observers.forEach(observer -> observer.onEncoded(message.payload(), bytes));
         }
         if (flow.end == null) {
             flow.inFlight++;

@@ -74,7 +74,7 @@ final class Wire {
             drop(packet, "partition");
             return;
         }
-        var verdict = links.evaluateRules(flow.from, flow.to, flow.channel, packet.message);
+        var verdict = links.evaluateRules(flow.from, flow.to, flow.channel, packet.message.payload());
         if (verdict instanceof Verdict.Drop) {
             drop(packet, "rule");
             return;
@@ -282,7 +282,9 @@ final class Wire {
     private void handOver(Packet packet) {
         var flow = packet.flow;
         for (int i = 0; i < observers.size(); i++) {
-            observers.get(i).onDelivered(flow.from.node, flow.to.node, flow.channel.channel(), packet.message);
+            observers
+                    .get(i)
+                    .onDelivered(flow.from.node, flow.to.node, flow.channel.channel(), packet.message.payload());
         }
         if (codec == null || packet.encoded == null) {
             deliver(flow.from.node, flow.to, flow.channel, packet.message);
@@ -321,7 +323,7 @@ final class Wire {
     private void notifyDropped(Packet packet, String reason) {
         var flow = packet.flow;
         for (var observer : observers) {
-            observer.onDropped(flow.from.node, flow.to.node, flow.channel.channel(), packet.message, reason);
+            observer.onDropped(flow.from.node, flow.to.node, flow.channel.channel(), packet.message.payload(), reason);
         }
     }
 

@@ -365,7 +365,8 @@ public final class LoggedChange {
                 operation,
                 knowledge,
                 events -> new RangeStreamer.Stream(planId, streams.name(), remaining, events)
-                        .withAcceptsIncomplete(request instanceof Replace),
+                        .withAcceptsIncomplete(request instanceof Replace)
+                        .withRingVersion(change.plannedFrom().loggedRingVersion()),
                 completed,
                 streams.stage(),
                 streams.tokens(),

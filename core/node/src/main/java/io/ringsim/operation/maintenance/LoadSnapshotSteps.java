@@ -275,12 +275,13 @@ public final class LoadSnapshotSteps {
                 .actors()
                 .streamer()
                 .tell(new RangeStreamer.Stream(
-                        currentPlanId(),
-                        "Bulk Load",
-                        List.copyOf(transfers),
-                        Optional.of(delivery.snapshot()),
-                        List.of(),
-                        events));
+                                currentPlanId(),
+                                "Bulk Load",
+                                List.copyOf(transfers),
+                                Optional.of(delivery.snapshot()),
+                                List.of(),
+                                events)
+                        .withRingVersion(knowledge.loggedRingVersion()));
         return streaming(knowledge, deliverRest);
     }
 

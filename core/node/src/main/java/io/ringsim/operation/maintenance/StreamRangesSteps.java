@@ -54,7 +54,8 @@ public record StreamRangesSteps(
                 operation,
                 knowledge,
                 events -> new RangeStreamer.Stream(
-                        operation.planId(), "Stream Ranges", transfers, Optional.empty(), tableIds, events),
+                                operation.planId(), "Stream Ranges", transfers, Optional.empty(), tableIds, events)
+                        .withRingVersion(knowledge.loggedRingVersion()),
                 (finished, later) -> finished.succeeded()
                         ? steps.complete(new Completed(finished.sessions()), "Streamed to " + target)
                         : steps.end(new Operation.Failed(steps.failureOf(finished), finished.sessions())));

@@ -279,6 +279,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             var restart = Failure.of(Cause.NODE_DOWN, "the node has restarted since its validation", setup.node());
             onStoreReplied(new StoreReplied(requester, RepairMessage.Failure.of(id, restart)));
         } else if (request instanceof RepairMessage.RecordRepair repair) {
+            if (setup.rules().has(Improvement.RESUMES_STREAMS)) {
+                setup.streamer().tell(new RangeStreamer.Repaired(repair.ranges()));
+            }
             setup.store()
                     .tell(new Maintenance.RecordRepair(
                             repair.ranges(), repair.tables(), repair.startSeconds(), spawnResponder(key)));

@@ -103,7 +103,8 @@ final class RestoreReplicas {
         var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
         setup.streamer()
                 .tell(new RangeStreamer.Stream(setup.plan(), "Restore replica count", gained, events)
-                        .withAcceptsIncomplete(true));
+                        .withAcceptsIncomplete(true)
+                        .withRingVersion(knowledge.loggedRingVersion()));
         return streaming(knowledge, gained, missing);
     }
 

@@ -419,7 +419,8 @@ public final class Steps {
                 this,
                 operation,
                 change.plannedFrom(),
-                events -> new RangeStreamer.Stream(operation.planId(), name, remaining, events),
+                events -> new RangeStreamer.Stream(operation.planId(), name, remaining, events)
+                        .withRingVersion(change.plannedFrom().loggedRingVersion()),
                 operation.record().done(),
                 stage,
                 tokens,

@@ -106,6 +106,7 @@ public enum Profile {
                 .withSalvagesCorruptTables(has(Improvement.SALVAGES_CORRUPT_TABLES))
                 .withMarksSyncedPosition(has(Improvement.MARKS_SYNCED_POSITION))
                 .withRejectsOversizedStreams(has(Improvement.REJECTS_OVERSIZED_STREAMS))
+                .withKeepsStreamedFiles(has(Improvement.RESUMES_STREAMS))
                 .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
     }
 

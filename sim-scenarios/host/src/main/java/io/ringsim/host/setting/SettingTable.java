@@ -141,6 +141,15 @@ public final class SettingTable {
             tuning -> tuning.streaming().socketTimeout(),
             (tuning, timeout) -> tuning.with(tuning.streaming().withSocketTimeout(timeout)));
 
+    public static final Setting<Duration> STREAM_RESUME_TIMEOUT = define(
+            "stream_resume_timeout",
+            TIME,
+            "The time after a stream session has broken within which the node starts new ones. With `0s` the operation fails at once, and its next attempt still reuses the kept files. Cassandra has no such setting.",
+            List.of("0s", "20s"),
+            tuning -> tuning.streaming().resumeTimeout(),
+            (tuning, timeout) -> tuning.with(tuning.streaming().withResumeTimeout(timeout)),
+            SettingTable::checkResumption);
+
     public static final Setting<Duration> STREAMING_KEEP_ALIVE_PERIOD = define(
             "streaming_keep_alive_period",
             TIME,
@@ -396,6 +405,12 @@ public final class SettingTable {
     private static void checkRetries(Profile profile) {
         if (profile.streaming().maxStreamingRetries() == 0) {
             throw new Setting.NoEffect(profile, "never retries a file", "use profile: ringsim or \"2.1\"");
+        }
+    }
+
+    private static void checkResumption(Profile profile, Duration timeout) {
+        if (!timeout.isZero() && !profile.streaming().resumesStreams()) {
+            throw new Setting.NoEffect(profile, "never replaces a broken session", "use profile: ringsim");
         }
     }
 

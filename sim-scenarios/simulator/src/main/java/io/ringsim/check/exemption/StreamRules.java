@@ -214,7 +214,9 @@ public record StreamRules(
      * the session opened counts only if the ends still had different rings.
      */
     private Optional<Exemption> outdatedRing(Failure session) {
-        if (Collections.disjoint(session.causes(), causesOfOutdatedRing)) {
+        if (session.isOutdatedSuccessor() && session.causes().contains(FailureCause.NOT_A_REPLICA)) {
+            return Optional.of(Rule.OUTDATED_RING.because("the ring had changed since the broken session was planned"));
+        } else if (Collections.disjoint(session.causes(), causesOfOutdatedRing)) {
             return Optional.empty();
         }
         var since = session.hadDifferentRings() ? startOfOperations(session) : session.openedAt();

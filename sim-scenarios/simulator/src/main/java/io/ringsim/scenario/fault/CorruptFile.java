@@ -137,7 +137,7 @@ public record CorruptFile(NodeId node, List<NodeId> to, MessageSelector selector
         private Optional<ArrivingMessage> findChunk(SentFileDamage.SentFile file) {
             for (var end : streams.openEnds()) {
                 var id = end.record().id();
-                var session = new SessionId(id.plan(), id.initiator(), id.index());
+                var session = SessionId.of(id);
                 if (id.node().equals(node) && session.selectionFor(id.peer()).equals(file.selection())) {
                     var chunk = new StreamMessage.Chunk(
                             session,

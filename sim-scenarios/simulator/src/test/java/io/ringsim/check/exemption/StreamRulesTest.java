@@ -75,7 +75,8 @@ class StreamRulesTest {
                 lostConnection,
                 changedTable,
                 hadDifferentRings,
-                rejectedFiles);
+                rejectedFiles,
+                /* isOutdatedSuccessor= */ false);
         var protocol = isCassandra ? new GossipRules() : new LogRules(RingSettings.defaults());
         return new StreamRules(
                         faults,
@@ -245,7 +246,7 @@ class StreamRulesTest {
     void damagedFilesExplainALaterFailureOfANodeThatReceivedThem() {
         fault(Impact.FILES, "n9", 1, 1);
         earlier.add(new SessionRun(
-                N2, new NodeId("n9"), "COMPLETE", "", ofSeconds(2), ofSeconds(3), 0, 1, 0, 10, 0, "plan"));
+                N2, new NodeId("n9"), "COMPLETE", "", ofSeconds(2), ofSeconds(3), 0, 1, 0, 10, 0, "plan", 0, 0, 0));
 
         assertThat(ruleFor(FailureCause.CORRUPT_FILE)).contains(Rule.DAMAGED_FILE_STREAMED);
     }
