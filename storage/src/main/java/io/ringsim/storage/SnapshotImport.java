@@ -43,7 +43,7 @@ record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, I
         } else {
             io.run(
                     Io.TaskQueue.FLUSH,
-                    () -> incoming.commit(id, /* incomplete= */ List.of(), sealed -> {}),
+                    () -> incoming.commit(id, /* incomplete= */ List.of(), _ -> {}),
                     Io.Outcome.of(count -> copy(files, index + 1, /* offset= */ 0), this::fail));
         }
     }

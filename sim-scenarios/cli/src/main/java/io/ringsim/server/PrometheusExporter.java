@@ -228,6 +228,11 @@ final class PrometheusExporter {
                 .help("Damaged files that nodes on this host have requested again")
                 .dataPoint(counterPoint(Labels.EMPTY, (double) streams.retries()))
                 .build());
+        metricSnapshots.metricSnapshot(CounterSnapshot.builder()
+                .name("ringsim_stream_reused_bytes")
+                .help("Bytes that nodes on this host had kept from earlier sessions, and that were not sent again")
+                .dataPoint(counterPoint(Labels.EMPTY, (double) streams.reusedBytes()))
+                .build());
         var limits = new TreeMap<NodeId, Double>();
         streams.rateLimits()
                 .forEach((node, rate) -> limits.put(node, rate == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : rate));

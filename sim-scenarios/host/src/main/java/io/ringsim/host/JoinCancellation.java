@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.storage.StreamStore;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -154,13 +155,16 @@ final class JoinCancellation {
                 .build();
     }
 
-    /** Deletes all of the node's data, by running a cleanup that keeps no ranges. */
+    /** Deletes the node's kept files, and all of its data, by running a cleanup that keeps no ranges. */
     private Behavior<Command> deleting(Node.State state) {
         var noRanges = state.knowledge().keyspaces().stream()
                 .map(keyspace -> new KeyspaceRanges(keyspace.name(), List.of()))
                 .toList();
         var replyTo = context.messageAdapter(Maintenance.Result.class, CleanedUp::new);
-        setup.wiring().storeOf(node).ifPresent(store -> store.tell(new Maintenance.Cleanup(noRanges, replyTo)));
+        setup.wiring().storeOf(node).ifPresent(store -> {
+            store.tell(new StreamStore.Forget(_ -> true));
+            store.tell(new Maintenance.Cleanup(noRanges, replyTo));
+        });
         return commonHandlers()
                 .onMessage(CleanedUp.class, reply -> onCleanedUp(reply.result()))
                 .build();

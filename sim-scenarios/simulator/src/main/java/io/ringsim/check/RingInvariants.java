@@ -1,5 +1,6 @@
 package io.ringsim.check;
 
+import java.util.HashMap;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.RunHistory;
 import io.ringsim.node.Mode;
@@ -86,7 +87,7 @@ public final class RingInvariants {
         return CheckResult.of(sessions.size(), violations);
     }
 
-    /** Checks that a settled ring has no open stream session, no SSTable reference, and no partially received file. */
+    /** Checks that a settled ring has no open stream session, no SSTable reference, no partially received file, and no kept file that no operation can reuse. */
     public static CheckResult nothingLeaks(RingInspector ring, NodeProbes.OpenResources open) {
         var violations = new ArrayList<Violation>();
         open.ofStores().forEach((node, resources) -> {
@@ -95,6 +96,9 @@ public final class RingInvariants {
                         + " partially received files";
                 violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node)
                         .withCause("files"));
+            } else if (resources.kept() > 0 && !mayReuseFiles(ring)) {
+                var message = node + " keeps " + resources.kept() + " streamed files, although every operation has completed";
+                violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCause("kept files"));
             }
         });
         open.ofStreamers().forEach((node, sessions) -> {
@@ -105,6 +109,17 @@ public final class RingInvariants {
             }
         });
         return CheckResult.of(countResponsiveNodes(ring), violations);
+    }
+
+    /** Returns whether an operation that streams has not completed, and no later one of its kind and node has. */
+    private static boolean mayReuseFiles(RingInspector ring) {
+        var isCompleted = new HashMap<String, Boolean>();
+        for (var operation : ring.operations()) {
+            if (operation.hasBegun() && !operation.isRestart() && (operation.isCompleted() || !operation.progress().sessions().isEmpty() || operation.movesRanges())) {
+                isCompleted.put(operation.label(), operation.isCompleted());
+            }
+        }
+        return isCompleted.containsValue(false);
     }
 
     /** Checks that no coordinator is still processing a request. Applies once the last request has had time to end. */

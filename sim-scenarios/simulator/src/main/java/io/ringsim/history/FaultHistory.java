@@ -319,7 +319,7 @@ public final class FaultHistory {
                             : "",
                     message.wire() instanceof StreamMessage.File file
                             ? file.header().bytes() - file.offset()
-                            : 0));
+                            : 0, session.attempt()));
         }
     }
 

@@ -177,7 +177,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                         .mapToInt(SessionRecord.File::components)
                         .sum(),
                 session.failure().isPresent(),
-                session.id().node().equals(session.id().initiator()));
+                session.id().node().equals(session.id().initiator()), session.received().reusedBytes(), session.reusedFiles());
     }
 
     /**

@@ -157,8 +157,8 @@ public sealed interface RunEvent {
             int filesToReceive,
             long bytesToReceive,
             int operationId,
-            int attempt,
-            long bytesReused)
+            @ZeroIfAbsent int attempt,
+            @ZeroIfAbsent long bytesReused)
             implements OfNode {
         @Override
         public Optional<String> logText() {
@@ -211,9 +211,9 @@ public sealed interface RunEvent {
             int retries,
             List<Long> curve,
             int operationId,
-            int attempt,
-            int filesReused,
-            long bytesReused)
+            @ZeroIfAbsent int attempt,
+            @ZeroIfAbsent int filesReused,
+            @ZeroIfAbsent long bytesReused)
             implements OfNode {
         /** The last state of a session. */
         public enum State {
@@ -290,7 +290,7 @@ public sealed interface RunEvent {
             long bytes,
             String text,
             String file,
-            int retries)
+            int retries, @ZeroIfAbsent int attempt)
             implements OfNode {
         /** Returns whether the message asks for a file again. In older run folders, only its type says so. */
         public boolean isRetry() {
@@ -350,7 +350,7 @@ public sealed interface RunEvent {
             int sequence,
             String lost,
             String sstable,
-            long bytes)
+            long bytes, @ZeroIfAbsent int attempt)
             implements OfNode {
         public boolean isLoss() {
             return !lost.isEmpty();

@@ -511,9 +511,14 @@ public record RunResult(
             long bytesReceived,
             int retries,
             String plan,
-            int attempt,
-            int filesReused,
-            long bytesReused) {}
+            @ZeroIfAbsent int attempt,
+            @ZeroIfAbsent int filesReused,
+            @ZeroIfAbsent long bytesReused) {
+        /** {@return whether the session succeeds a broken one, or reuses files} */
+        public boolean isResumed() {
+            return attempt > 0 || bytesReused > 0;
+        }
+    }
 
     /**
      * The result of one check.

@@ -43,6 +43,8 @@ public record Measurements(
      *
      * @param files the files that are durable on their receiver, in both directions
      * @param entireFiles the part of {@code files} that belongs to entire SSTables
+     * @param bytesReused the incoming bytes that this end had from earlier sessions
+     * @param filesReused the part of {@code files} that was not sent again
      */
     public record Session(
             NodeId node,
@@ -54,7 +56,7 @@ public record Measurements(
             int files,
             int entireFiles,
             boolean hasFailed,
-            boolean isInitiator) {
+            boolean isInitiator, long bytesReused, int filesReused) {
         long bytesFromOtherDatacenter() {
             return isBetweenDatacenters ? bytesReceived : 0;
         }

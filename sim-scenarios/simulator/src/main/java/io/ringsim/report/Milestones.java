@@ -243,6 +243,11 @@ final class Milestones {
                         index);
             }
         }
+        var start = session.start();
+        if (start.bytesReused() > 0 || (start.attempt() > 0 && PlayedSessions.totalBytes(session) > 0)) {
+            var text = to + " has kept " + Amounts.bytes(start.bytesReused()) + " of " + Amounts.bytes(PlayedSessions.totalBytes(session));
+            add(start.at(), Order.CONSEQUENCE, Tone.PLAIN, "A new stream from " + from + " to " + to + " continues", text, index);
+        }
         if (session.end().isEmpty()) {
             return;
         }
@@ -263,10 +268,9 @@ final class Milestones {
     private void addLosses() {
         var losses = Groups.groupBy(
                 recording.hits().stream().filter(RunEvent.FaultHit::isLoss).toList(),
-                hit -> Recording.Link.of(hit.plan(), hit.node(), hit.to()));
+                Recording.Link::of);
         for (int i = 0; i < recording.sessions().size(); i++) {
-            var start = recording.sessions().get(i).start();
-            var lost = losses.remove(Recording.Link.of(start.plan(), start.node(), start.peer()));
+            var lost = losses.remove(Recording.Link.of(recording.sessions().get(i)));
             if (lost != null) {
                 addLoss(lost, i);
             }

@@ -36,7 +36,7 @@ final class PlayedSessions {
         this.stored = stored;
         this.faults = faults;
         this.hits =
-                Groups.groupBy(stored.recording().hits(), hit -> Recording.Link.of(hit.plan(), hit.node(), hit.to()));
+                Groups.groupBy(stored.recording().hits(), Recording.Link::of);
     }
 
     static List<Play.PlayedSession> of(StoredRun stored, List<PlayedFaults.Fault> faults) {
@@ -62,7 +62,7 @@ final class PlayedSessions {
 
     /** Returns the bytes that the session has carried, with its repeats, as {@code streams.csv} counts them. */
     static long carriedBytes(Session session) {
-        return session.end().map(end -> end.bytesSent() + end.bytesReceived()).orElseGet(session::transferredBytes);
+        return session.end().map(end -> end.bytesSent() + end.bytesReceived()).orElseGet(() -> session.transferredBytes() - session.start().bytesReused());
     }
 
     static State state(Session session) {
@@ -133,7 +133,9 @@ final class PlayedSessions {
         var retries = "; " + end.retries() + (end.retries() == 1 ? " retry" : " retries");
         var files = repeated.isEmpty() ? "" : ", of " + repeated.get(0);
         var others = repeated.size() > 1 ? " and " + Amounts.count(repeated.size() - 1L, "other file") : "";
-        return outcome + (end.retries() == 0 ? "" : retries + files + others);
+        var continues = end.attempt() == 0 ? "" : "; attempt " + (end.attempt() + 1);
+        var reused = end.bytesReused() == 0 ? "" : "; reused " + Amounts.bytes(end.bytesReused()) + ", with " + Amounts.count(end.filesReused(), "whole file");
+        return outcome + continues + reused + (end.retries() == 0 ? "" : retries + files + others);
     }
 
     /**
@@ -162,7 +164,7 @@ final class PlayedSessions {
 
     private Play.PlayedSession played(Session session) {
         var start = session.start();
-        var ownHits = hits.getOrDefault(Recording.Link.of(start.plan(), start.node(), start.peer()), List.of());
+        var ownHits = hits.getOrDefault(Recording.Link.of(session), List.of());
         long end = session.end()
                 .map(RunEvent::at)
                 .orElse(stored.result().virtualTime())
@@ -179,7 +181,7 @@ final class PlayedSessions {
                 // An open session is still active in the last millisecond of the run.
                 end + (state(session) == State.STREAMING ? 1 : 0),
                 totalBytes(session),
-                Math.max(0, carriedBytes(session) - session.transferredBytes()),
+                Math.max(0, carriedBytes(session) + start.bytesReused() - session.transferredBytes()), start.bytesReused(), start.attempt(),
                 state(session),
                 describeOutcome(session),
                 session.curve(),

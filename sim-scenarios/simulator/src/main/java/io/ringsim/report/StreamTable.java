@@ -1,5 +1,10 @@
 package io.ringsim.report;
 
+import static java.util.Objects.requireNonNullElse;
+import io.ringsim.ring.NodeId;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.HashMap;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunActivity;
 import io.ringsim.history.RunResult;
@@ -18,29 +23,44 @@ import java.util.Locale;
 public final class StreamTable {
     private static final int ROWS_MAX = 100;
 
-    private record Row(String id, OperationRun operation, SessionRun session) {
+    /** A session, with the id of the one that it continues, or an empty string. */
+    private record Row(String id, OperationRun operation, SessionRun session, String continues) {
         Duration duration() {
             return session.ended().minus(session.started());
+        }
+    }
+
+    /** One attempt of the parallel sessions of a plan with a peer. */
+    private record Attempt(String plan, NodeId node, NodeId peer, int number) {
+        static Attempt of(SessionRun session, int number) {
+            return new Attempt(session.plan(), session.node(), session.peer(), number);
         }
     }
 
     private StreamTable() {}
 
     static Element html(RunResult run) {
-        var table = table(run);
+        var table = withoutUnusedColumns(table(run));
         return HtmlTable.ofFirstRows(ROWS_MAX, table.rows().size(), "session", "streams.csv", table);
     }
 
     /** Returns the sessions with their outcomes, and with the names by which {@code ringsim trace} selects them. */
     public static DataTable<?> overview(RunResult run) {
-        return DataTable.of(rows(run))
+        return withoutUnusedColumns(DataTable.of(rows(run))
                 .text("Session", Row::id)
                 .text("Operation", row -> row.operation.operation() + " " + row.operation.node())
                 .text("Ends", row -> row.session.node() + " with " + row.session.peer())
                 .duration("Started", row -> row.session.started())
                 .count("Files", row -> row.session.filesReceived() + row.session.filesSent())
                 .count("Retries", row -> row.session.retries())
-                .text("Outcome", row -> row.session.state());
+                .text("Continues", Row::continues)
+                .bytes("Reused", row -> row.session.bytesReused())
+                .text("Outcome", row -> row.session.state()));
+    }
+
+    private static DataTable<Row> withoutUnusedColumns(DataTable<Row> table) {
+        boolean hasResumed = table.rows().stream().anyMatch(row -> row.session.isResumed());
+        return hasResumed ? table : table.withoutColumns("Continues", "Reused");
     }
 
     static String csv(RunResult run) {
@@ -51,11 +71,15 @@ public final class StreamTable {
         var rows = new ArrayList<Row>();
         for (int i = 0; i < run.operations().size(); i++) {
             var operation = run.operations().get(i);
+            var predecessors = new HashMap<Attempt, Queue<String>>();
             for (int j = 0; j < operation.sessions().size(); j++) {
-                rows.add(new Row(
-                        RunActivity.sessionId(i, j),
-                        operation,
-                        operation.sessions().get(j)));
+                var session = operation.sessions().get(j);
+                var id = RunActivity.sessionId(i, j);
+                var continues = predecessors.getOrDefault(Attempt.of(session, session.attempt() - 1), new ArrayDeque<>()).poll();
+                rows.add(new Row(id, operation, session, requireNonNullElse(continues, "")));
+                if (!session.failure().isEmpty()) {
+                    predecessors.computeIfAbsent(Attempt.of(session, session.attempt()), _ -> new ArrayDeque<>()).add(id);
+                }
             }
         }
         return rows;
@@ -89,7 +113,12 @@ public final class StreamTable {
                 .csv("files_received", row -> row.session.filesReceived())
                 .csv("files_sent", row -> row.session.filesSent())
                 .count("Retries", row -> row.session.retries())
-                .csv("retries");
+                .csv("retries")
+                .text("Continues", Row::continues)
+                .csv("continues")
+                .bytes("Reused", row -> row.session.bytesReused())
+                .csv("bytes_reused")
+                .csv("files_reused", row -> row.session.filesReused());
     }
 
     /** Returns a link that shows a session in the player, at a time. */

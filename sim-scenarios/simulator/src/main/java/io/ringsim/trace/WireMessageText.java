@@ -218,9 +218,10 @@ final class WireMessageText {
         register(
                 StreamMessage.Summary.class,
                 summary -> summary.table() + " " + Amounts.count(summary.files(), "file") + " of "
-                        + Amounts.bytes(summary.bytes()) + " in total");
+                        + Amounts.bytes(summary.bytes()) + " in total" + formatReuse(summary));
+        register(StreamMessage.Kept.class, kept -> formatHoldings(kept.holdings()));
         register(StreamMessage.StreamInit.class, init -> init.operation() + ", " + formatConnection(init));
-        register(StreamMessage.Prepare.class, prepare -> formatOffer(prepare.requests(), prepare.summaries()));
+        register(StreamMessage.Prepare.class, prepare -> join("; ", formatOffer(prepare.requests(), prepare.summaries()), prepare.holdings().isEmpty() ? "" : formatHoldings(prepare.holdings())));
         register(StreamMessage.PrepareSyn.class, prepare -> formatOffer(prepare.requests(), prepare.summaries()));
         register(StreamMessage.PrepareSynAck.class, prepare -> formatOffer(List.of(), prepare.summaries()));
         register(
@@ -261,7 +262,8 @@ final class WireMessageText {
     private static String formatSession(StreamMessage message) {
         var session = message.session();
         return session.plan() + " of " + session.initiator()
-                + (session.index() == 0 ? "" : ", connection " + session.index());
+                + (session.index() == 0 ? "" : ", connection " + session.index())
+                + (session.attempt() == 0 ? "" : ", attempt " + (session.attempt() + 1));
     }
 
     private String formatOffer(List<KeyspaceRanges> requests, List<StreamMessage.Summary> summaries) {
@@ -269,6 +271,19 @@ final class WireMessageText {
                 "; ",
                 withLabel("requests", formatValue(requests)),
                 summaries.isEmpty() ? "sends no files" : "will send " + formatValue(summaries));
+    }
+
+    private static String formatReuse(StreamMessage.Summary summary) {
+        if (summary.isCommitted()) {
+            return ", skipped";
+        }
+        return summary.reused().isEmpty() ? "" : ", " + summary.reused().size() + " reused";
+    }
+
+    private static String formatHoldings(StreamMessage.Holdings holdings) {
+        long bytes = holdings.files().stream().mapToLong(StreamMessage.Held::bytes).sum();
+        var files = holdings.files().isEmpty() ? "no files" : Amounts.bytes(bytes) + " of " + Amounts.count(holdings.files().size(), "file");
+        return "has kept " + files + (holdings.committed().isEmpty() ? "" : "; has committed " + holdings.committed());
     }
 
     private static String formatFile(TableId table, int sequence, long offset) {

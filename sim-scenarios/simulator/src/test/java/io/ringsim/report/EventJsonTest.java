@@ -116,7 +116,7 @@ class EventJsonTest {
                         "'kind':'progress','node':'n3','bytes':'1024','direction':'SENT','file':'f','peer':'n1','plan':'p','total':'2048'",
                         "n3 progress (bytes 1 KiB, direction SENT, file f, peer n1, total 2048)"),
                 new Example(
-                        new RunEvent.MessageSent(AT, N1, N3, "File", "p", 0, 0, 1_024, "", "", 0),
+                        new RunEvent.MessageSent(AT, N1, N3, "File", "p", 0, 0, 1_024, "", "", 0, 0),
                         "'kind':'message','node':'n1','bytes':'1024','message':'File','plan':'p','to':'n3'",
                         "n1 message (bytes 1 KiB, message File, to n3)"),
                 new Example(
@@ -145,7 +145,7 @@ class EventJsonTest {
                         "'kind':'liveness','node':'n3','down':'n1 n2'",
                         "n3 marks n1 n2 down"),
                 new Example(
-                        new RunEvent.MessageSent(AT, N3, N1, "Retry", "p", 0, 0, 0, "", "a.b file 0, SSTable 3", 1),
+                        new RunEvent.MessageSent(AT, N3, N1, "Retry", "p", 0, 0, 0, "", "a.b file 0, SSTable 3", 1, 0),
                         "'kind':'message','node':'n3','file':'a.b file 0, SSTable 3','message':'Retry','plan':'p','retries':'1','to':'n1'",
                         "n3 asks n1 to resend a.b file 0, SSTable 3"),
                 new Example(
@@ -153,8 +153,7 @@ class EventJsonTest {
                         "'kind':'file','node':'n3','attempts':'2','bytes':'1024','outcome':'VISIBLE','sender':'n1','sstable':'3','table':'a.b'",
                         "n3 file (attempts 2, bytes 1 KiB, outcome VISIBLE, sender n1, sstable 3, table a.b)"),
                 new Example(
-                        new RunEvent.FaultHit(
-                                AT, N1, N3, "p", "loss at 1s dropped COMPLETE", Optional.empty(), "", 0, "", "", 0),
+                        new RunEvent.FaultHit(AT, N1, N3, "p", "loss at 1s dropped COMPLETE", Optional.empty(), "", 0, "", "", 0, 0),
                         "'kind':'fault-hit','node':'n1','plan':'p','text':'loss at 1s dropped COMPLETE','to':'n3'",
                         "n1 fault: loss at 1s dropped COMPLETE"),
                 new Example(new RunEvent.LoadSampled(AT, N1, 0), "'kind':'node-load','node':'n1'", "n1 node load"),

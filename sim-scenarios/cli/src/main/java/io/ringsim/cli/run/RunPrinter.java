@@ -217,7 +217,7 @@ final class RunPrinter {
     }
 
     private static String sessionTable(RunResult.OperationRun operation) {
-        return TextTable.of(DataTable.of(operation.sessions())
+        var table = DataTable.of(operation.sessions())
                 .text(
                         "  Peer",
                         session -> "  " + (session.node().equals(operation.node()) ? "" : session.node() + " with ")
@@ -227,7 +227,10 @@ final class RunPrinter {
                 .count("Files", SessionRun::filesReceived)
                 .bytes("Sent", SessionRun::bytesSent)
                 .count("Files", SessionRun::filesSent)
-                .count("Retries", SessionRun::retries));
+                .count("Retries", SessionRun::retries);
+        return TextTable.of(operation.sessions().stream().noneMatch(SessionRun::isResumed)
+                ? table
+                : table.count("Attempt", session -> session.attempt() + 1).bytes("Reused", SessionRun::bytesReused));
     }
 
     private static Color color(RunResult.OperationRun operation) {

@@ -100,6 +100,7 @@ public record HostMetrics(
      *
      * @param active the number of sessions in progress
      * @param retries the number of times that a node of this host has asked for a damaged file again
+     * @param reusedBytes the incoming bytes that its nodes had from earlier sessions
      * @param transfers the transfers of the running plans
      * @param rateLimits the current limit of each node on all outgoing files in bytes per second: the lower of its throttle
      *     and the rate of its policy, or {@link Long#MAX_VALUE} if there is none
@@ -111,10 +112,11 @@ public record HostMetrics(
             long receivedBytes,
             long sentBytes,
             long retries,
+ long reusedBytes,
             List<Netstats> transfers,
             SortedMap<NodeId, Long> rateLimits) {
         /** The metrics of a host that has not streamed. */
-        public static final Streams NONE = new Streams(0, 0, 0, 0, 0, 0, List.of(), new TreeMap<>());
+        public static final Streams NONE = new Streams(0, 0, 0, 0, 0, 0, 0, List.of(), new TreeMap<>());
 
         public Streams {
             transfers = List.copyOf(transfers);
@@ -123,7 +125,7 @@ public record HostMetrics(
 
         /** Returns a copy with the given rate limits. */
         public Streams withRateLimits(SortedMap<NodeId, Long> limits) {
-            return new Streams(active, completed, failed, receivedBytes, sentBytes, retries, transfers, limits);
+            return new Streams(active, completed, failed, receivedBytes, sentBytes, retries, reusedBytes, transfers, limits);
         }
     }
 

@@ -80,17 +80,29 @@ public record Recording(
      */
     public record StateChange(long at, NodeId node, String state, String tokens) {}
 
-    /** The two nodes that exchange the messages of a stream plan. */
-    public record Link(String plan, Set<NodeId> nodes) {
-        public static Link of(String plan, NodeId node, NodeId peer) {
-            return new Link(plan, new TreeSet<>(List.of(node, peer)));
+    /** The two nodes that exchange the messages of a stream plan, in one attempt. */
+    public record Link(String plan, Set<NodeId> nodes, int attempt) {
+        public static Link of(RunEvent.MessageSent message) {
+            return of(message.plan(), message.node(), message.to(), message.attempt());
+        }
+
+        public static Link of(RunEvent.FaultHit hit) {
+            return of(hit.plan(), hit.node(), hit.to(), hit.attempt());
+        }
+
+        public static Link of(Session session) {
+            var start = session.start();
+            return of(start.plan(), start.node(), start.peer(), start.attempt());
+        }
+
+        private static Link of(String plan, NodeId node, NodeId peer, int attempt) {
+            return new Link(plan, new TreeSet<>(List.of(node, peer)), attempt);
         }
     }
 
     /** Returns the messages of a session. */
     public List<SessionMessage> messagesOf(Session session) {
-        var start = session.start();
-        return messages.getOrDefault(Link.of(start.plan(), start.node(), start.peer()), List.of());
+        return messages.getOrDefault(Link.of(session), List.of());
     }
 
     /**

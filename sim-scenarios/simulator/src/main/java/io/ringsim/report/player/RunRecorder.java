@@ -83,11 +83,11 @@ public final class RunRecorder {
 
     private void onHit(RunEvent.FaultHit hit) {
         hits.add(hit);
-        messageLog(hit.plan(), hit.node(), hit.to()).add(hit);
+        messageLog(Link.of(hit)).add(hit);
     }
 
-    private SessionMessageLog messageLog(String plan, NodeId node, NodeId peer) {
-        return messageLogs.computeIfAbsent(Link.of(plan, node, peer), any -> new SessionMessageLog());
+    private SessionMessageLog messageLog(Link link) {
+        return messageLogs.computeIfAbsent(link, any -> new SessionMessageLog());
     }
 
     private void onMessage(RunEvent.MessageSent event) {
@@ -103,7 +103,7 @@ public final class RunRecorder {
         parts.add(event.text());
         parts.add(event.file());
         parts.removeIf(String::isEmpty);
-        messageLog(event.plan(), node, event.to())
+        messageLog(Link.of(event))
                 .add(new SessionMessage(
                         at,
                         node,

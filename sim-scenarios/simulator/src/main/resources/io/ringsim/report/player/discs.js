@@ -53,7 +53,9 @@ function levelOf(run, node, state, t) {
   if (state !== 'JOINING' && state !== 'LEAVING') return 1;
   const latest = run.operations.findLastIndex(o => o.node === node.id && o.start <= t);
   const own = run.sessions.filter(session => session.op === latest);
-  const done = clamp(sum(own, session => moved(session, t)) / (sum(own, session => session.bytes) || 1), 0, 1);
+  const first = own.filter(session => !session.attempt);
+  const reused = sum(first, session => session.start <= t ? session.reused : 0);
+  const done = clamp((reused + sum(own, session => moved(session, t))) / (sum(first, session => session.bytes) || 1), 0, 1);
   return state === 'JOINING' ? done : 1 - done;
 }
 

@@ -42,7 +42,7 @@ export function interpolate(curve, t) {
   return curve[2 * low + 1] + (curve[2 * high + 1] - curve[2 * low + 1]) * share;
 }
 
-export const moved = (session, t) => interpolate(session.curve, t);
+export const moved = (session, t) => Math.max(0, interpolate(session.curve, t) - session.reused);
 export const movedInAll = (run, t) => sum(run.sessions, session => moved(session, t));
 export const running = (run, t) => run.sessions.filter(session => session.start <= t && t < session.end);
 export const activeFaults = (run, t) => run.faults.filter(fault => fault.start <= t && t < fault.end);
