@@ -225,7 +225,7 @@ final class OpenStore {
         snapshots.takeAutomatic(define.snapshots(), warnings -> {
             Io.Outcome<Long> reply = Io.Outcome.of(
                     bytes -> {
-                        streams.forgetObsoleteTables();
+                        streams.forgetObsoleteTables(define.dropped());
                         define.replyTo().tell(new LocalStore.Applied(warnings));
                     },
                     replyingRefused(define.replyTo()));

@@ -98,7 +98,7 @@ final class StoreStreamingHandlers implements Closeable {
         this.tasks = new SessionTasks(io);
         engine.keepTombstonesWhile(this::awaitsStreams);
         engine.onLowSpace(kept::evict);
-        forgetObsoleteTables();
+        forgetObsoleteTables(List.of());
         tidyKept();
     }
 
@@ -156,9 +156,9 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     /** Deletes the kept files of the tables that have been dropped or truncated. Any thread may call this. */
-    void forgetObsoleteTables() {
-        kept.update(
-                files -> files.forget(file -> incoming.isObsolete(file.file().table())));
+    void forgetObsoleteTables(List<TableId> dropped) {
+        kept.update(files -> files.forget(file -> dropped.contains(file.file().table())
+                || incoming.isObsolete(file.file().table())));
         if (kept.hasGivenUp()) {
             context.getSelf().tell(DeletionFinished.INSTANCE);
         }

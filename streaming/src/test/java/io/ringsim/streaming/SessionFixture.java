@@ -6,7 +6,6 @@ import static io.ringsim.streaming.StreamRing.node;
 import static io.ringsim.streaming.StreamRing.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.storage.StreamStore;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.javadsl.Behaviors;
@@ -27,6 +26,7 @@ import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.FileIdentity;
 import io.ringsim.storage.SizedData;
+import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Complete;
@@ -227,11 +227,11 @@ final class SessionFixture {
                 new PrepareSyn(ID, List.of(), List.of(new Summary(ITEMS, 1, 100))),
                 new PrepareSynAck(ID, List.of(new Summary(ITEMS, 1, 100))),
                 new PrepareAck(ID),
-new StreamMessage.Kept(ID, StreamMessage.Holdings.NONE),
-new StreamMessage.DiscardKept(ID),
-new StreamMessage.Numbered(StreamMessage.Numbered.Lane.CONTROL, 1, false, new PrepareAck(ID)),
-new StreamSession.KeptListed(StreamStore.Kept.NOTHING),
-new StreamSession.KeptFileDamaged(ITEMS, 0),
+                new StreamMessage.Kept(ID, StreamMessage.Holdings.NONE),
+                new StreamMessage.DiscardKept(ID),
+                new StreamMessage.Numbered(StreamMessage.Numbered.Lane.CONTROL, 1, false, new PrepareAck(ID)),
+                new StreamSession.KeptListed(StreamStore.Kept.NOTHING),
+                new StreamSession.KeptFileDamaged(ITEMS, 0),
                 new StreamMessage.StreamRequest(ID, "Bootstrap", List.of(), List.of(new Summary(ITEMS, 1, 100))),
                 new StreamMessage.StreamInitiate(ID, "Bootstrap", List.of(new Summary(ITEMS, 1, 100))),
                 new StreamMessage.StreamInitiateDone(ID),

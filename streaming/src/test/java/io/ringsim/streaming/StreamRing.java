@@ -50,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -258,6 +259,15 @@ final class StreamRing implements AutoCloseable {
         });
     }
 
+    private StreamMessage withNoise(StreamMessage message) {
+        return switch (message) {
+            case Chunk chunk -> noise.apply(chunk);
+            case StreamMessage.Numbered(var lane, long number, boolean isProbe, var inner) ->
+                new StreamMessage.Numbered(lane, number, isProbe, withNoise(inner));
+            default -> message;
+        };
+    }
+
     private static <T> Behavior<T> collector(List<T> into) {
         return Behaviors.receive((context, message) -> {
             into.add(message);
@@ -280,9 +290,9 @@ final class StreamRing implements AutoCloseable {
         @Override
         @SuppressWarnings("unchecked")
         public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
-            var sent = message instanceof StreamMessage.Chunk chunk ? (M) noise.apply(chunk) : message;
+            var sent = (M) withNoise((StreamMessage) message);
             if (recording) {
-                wire.add((StreamMessage) sent);
+                wire.add((StreamMessage) sent.payload());
             }
             network.send(from, to, channel, sent);
         }
@@ -297,10 +307,16 @@ final class StreamRing implements AutoCloseable {
 
     /** Starts a stream plan on the node, and collects the plan's events. */
     List<RangeStreamer.Event> stream(NodeId node, String plan, Transfer... transfers) {
+        return stream(node, plan, OptionalInt.empty(), transfers);
+    }
+
+    /** Starts a plan whose broken sessions are replaced if it has a ring version. */
+    List<RangeStreamer.Event> stream(NodeId node, String plan, OptionalInt ringVersion, Transfer... transfers) {
         var events = new ArrayList<RangeStreamer.Event>();
         var streamer = process(node).streamer();
         system.tell(context -> streamer.tell(new RangeStreamer.Stream(
-                plan, "Bootstrap", List.of(transfers), context.spawnAnonymous(collector(events)))));
+                        plan, "Bootstrap", List.of(transfers), context.spawnAnonymous(collector(events)))
+                .withRingVersion(ringVersion)));
         return events;
     }
 

@@ -1,6 +1,5 @@
 package io.ringsim.host;
 
-import io.ringsim.storage.StreamStore;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -14,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.StreamStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,5 @@
 package io.ringsim.check;
 
-import java.util.HashMap;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.RunHistory;
 import io.ringsim.node.Mode;
@@ -13,6 +12,7 @@ import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -97,8 +97,10 @@ public final class RingInvariants {
                 violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node)
                         .withCause("files"));
             } else if (resources.kept() > 0 && !mayReuseFiles(ring)) {
-                var message = node + " keeps " + resources.kept() + " streamed files, although every operation has completed";
-                violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCause("kept files"));
+                var message =
+                        node + " keeps " + resources.kept() + " streamed files, although every operation has completed";
+                violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node)
+                        .withCause("kept files"));
             }
         });
         open.ofStreamers().forEach((node, sessions) -> {
@@ -115,7 +117,11 @@ public final class RingInvariants {
     private static boolean mayReuseFiles(RingInspector ring) {
         var isCompleted = new HashMap<String, Boolean>();
         for (var operation : ring.operations()) {
-            if (operation.hasBegun() && !operation.isRestart() && (operation.isCompleted() || !operation.progress().sessions().isEmpty() || operation.movesRanges())) {
+            if (operation.hasBegun()
+                    && !operation.isRestart()
+                    && (operation.isCompleted()
+                            || !operation.progress().sessions().isEmpty()
+                            || operation.movesRanges())) {
                 isCompleted.put(operation.label(), operation.isCompleted());
             }
         }

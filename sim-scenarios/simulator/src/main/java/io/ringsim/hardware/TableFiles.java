@@ -2,6 +2,7 @@ package io.ringsim.hardware;
 
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.KeptDirectory;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.sstable.SSTableId;
@@ -31,8 +32,10 @@ final class TableFiles {
 
     private static List<String> listDataFiles(SimulatedDisk disk, Collection<TableId> tables) throws IOException {
         var paths = new ArrayList<String>();
-        for (var table : tables) {
-            var directory = TableDirectories.pathOf(table);
+        var directories =
+                new ArrayList<>(tables.stream().map(TableDirectories::pathOf).toList());
+        directories.add(KeptDirectory.PATH);
+        for (var directory : directories) {
             for (var name : disk.list(directory)) {
                 if (SSTableId.ofData(name).isPresent()) {
                     paths.add(directory + "/" + name);

@@ -319,7 +319,8 @@ public final class FaultHistory {
                             : "",
                     message.wire() instanceof StreamMessage.File file
                             ? file.header().bytes() - file.offset()
-                            : 0, session.attempt()));
+                            : 0,
+                    session.attempt()));
         }
     }
 

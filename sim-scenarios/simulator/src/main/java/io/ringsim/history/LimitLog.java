@@ -177,7 +177,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                         .mapToInt(SessionRecord.File::components)
                         .sum(),
                 session.failure().isPresent(),
-                session.id().node().equals(session.id().initiator()), session.received().reusedBytes(), session.reusedFiles());
+                session.id().node().equals(session.id().initiator()),
+                session.received().reusedBytes(),
+                session.reusedFiles());
     }
 
     /**

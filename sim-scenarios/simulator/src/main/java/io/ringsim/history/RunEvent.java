@@ -290,7 +290,8 @@ public sealed interface RunEvent {
             long bytes,
             String text,
             String file,
-            int retries, @ZeroIfAbsent int attempt)
+            int retries,
+            @ZeroIfAbsent int attempt)
             implements OfNode {
         /** Returns whether the message asks for a file again. In older run folders, only its type says so. */
         public boolean isRetry() {
@@ -350,7 +351,8 @@ public sealed interface RunEvent {
             int sequence,
             String lost,
             String sstable,
-            long bytes, @ZeroIfAbsent int attempt)
+            long bytes,
+            @ZeroIfAbsent int attempt)
             implements OfNode {
         public boolean isLoss() {
             return !lost.isEmpty();

@@ -259,7 +259,8 @@ public final class SessionLog implements NetworkObserver {
                 message instanceof File file ? file.header().bytes() - file.offset() : 0,
                 message instanceof SessionFailed failed ? failed.reason() : "",
                 fileName,
-                isRetry ? 1 : 0, message.session().attempt()));
+                isRetry ? 1 : 0,
+                message.session().attempt()));
     }
 
     /** Returns the name of the file that a message announces or asks for again. Forgets a file that it acknowledges. */

@@ -56,7 +56,9 @@ public record Measurements(
             int files,
             int entireFiles,
             boolean hasFailed,
-            boolean isInitiator, long bytesReused, int filesReused) {
+            boolean isInitiator,
+            long bytesReused,
+            int filesReused) {
         long bytesFromOtherDatacenter() {
             return isBetweenDatacenters ? bytesReceived : 0;
         }

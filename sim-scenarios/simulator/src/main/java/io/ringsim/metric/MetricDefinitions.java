@@ -92,7 +92,12 @@ final class MetricDefinitions {
     private void addStreams() {
         addSessionBytes("streamed", "Data received by streaming", Session::bytesReceived, INCOMING, FIGURE);
         setTitle("data moved");
-        addSessionBytes("reused", "Data that receivers had from earlier sessions, and that was not sent again", Session::bytesReused, INCOMING, DETAIL);
+        addSessionBytes(
+                "reused",
+                "Data that receivers had from earlier sessions, and that was not sent again",
+                Session::bytesReused,
+                INCOMING,
+                DETAIL);
         addSessionCount("reused_files", "Files that receivers had from earlier sessions", Session::filesReused, DETAIL);
         addSessionBytes("streamed_out", "Data sent by streaming", Session::bytesSent, DETAIL);
         addSessionBytes(

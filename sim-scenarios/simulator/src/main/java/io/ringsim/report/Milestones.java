@@ -245,8 +245,15 @@ final class Milestones {
         }
         var start = session.start();
         if (start.bytesReused() > 0 || (start.attempt() > 0 && PlayedSessions.totalBytes(session) > 0)) {
-            var text = to + " has kept " + Amounts.bytes(start.bytesReused()) + " of " + Amounts.bytes(PlayedSessions.totalBytes(session));
-            add(start.at(), Order.CONSEQUENCE, Tone.PLAIN, "A new stream from " + from + " to " + to + " continues", text, index);
+            var text = to + " has kept " + Amounts.bytes(start.bytesReused()) + " of "
+                    + Amounts.bytes(PlayedSessions.totalBytes(session));
+            add(
+                    start.at(),
+                    Order.CONSEQUENCE,
+                    Tone.PLAIN,
+                    "A new stream from " + from + " to " + to + " continues",
+                    text,
+                    index);
         }
         if (session.end().isEmpty()) {
             return;
@@ -267,8 +274,7 @@ final class Milestones {
     /** Adds the first message that each session has lost. */
     private void addLosses() {
         var losses = Groups.groupBy(
-                recording.hits().stream().filter(RunEvent.FaultHit::isLoss).toList(),
-                Recording.Link::of);
+                recording.hits().stream().filter(RunEvent.FaultHit::isLoss).toList(), Recording.Link::of);
         for (int i = 0; i < recording.sessions().size(); i++) {
             var lost = losses.remove(Recording.Link.of(recording.sessions().get(i)));
             if (lost != null) {

@@ -35,8 +35,7 @@ final class PlayedSessions {
     private PlayedSessions(StoredRun stored, List<PlayedFaults.Fault> faults) {
         this.stored = stored;
         this.faults = faults;
-        this.hits =
-                Groups.groupBy(stored.recording().hits(), Recording.Link::of);
+        this.hits = Groups.groupBy(stored.recording().hits(), Recording.Link::of);
     }
 
     static List<Play.PlayedSession> of(StoredRun stored, List<PlayedFaults.Fault> faults) {
@@ -62,7 +61,9 @@ final class PlayedSessions {
 
     /** Returns the bytes that the session has carried, with its repeats, as {@code streams.csv} counts them. */
     static long carriedBytes(Session session) {
-        return session.end().map(end -> end.bytesSent() + end.bytesReceived()).orElseGet(() -> session.transferredBytes() - session.start().bytesReused());
+        return session.end()
+                .map(end -> end.bytesSent() + end.bytesReceived())
+                .orElseGet(() -> session.transferredBytes() - session.start().bytesReused());
     }
 
     static State state(Session session) {
@@ -134,7 +135,10 @@ final class PlayedSessions {
         var files = repeated.isEmpty() ? "" : ", of " + repeated.get(0);
         var others = repeated.size() > 1 ? " and " + Amounts.count(repeated.size() - 1L, "other file") : "";
         var continues = end.attempt() == 0 ? "" : "; attempt " + (end.attempt() + 1);
-        var reused = end.bytesReused() == 0 ? "" : "; reused " + Amounts.bytes(end.bytesReused()) + ", with " + Amounts.count(end.filesReused(), "whole file");
+        var reused = end.bytesReused() == 0
+                ? ""
+                : "; reused " + Amounts.bytes(end.bytesReused()) + ", with "
+                        + Amounts.count(end.filesReused(), "whole file");
         return outcome + continues + reused + (end.retries() == 0 ? "" : retries + files + others);
     }
 
@@ -181,7 +185,9 @@ final class PlayedSessions {
                 // An open session is still active in the last millisecond of the run.
                 end + (state(session) == State.STREAMING ? 1 : 0),
                 totalBytes(session),
-                Math.max(0, carriedBytes(session) + start.bytesReused() - session.transferredBytes()), start.bytesReused(), start.attempt(),
+                Math.max(0, carriedBytes(session) + start.bytesReused() - session.transferredBytes()),
+                start.bytesReused(),
+                start.attempt(),
                 state(session),
                 describeOutcome(session),
                 session.curve(),

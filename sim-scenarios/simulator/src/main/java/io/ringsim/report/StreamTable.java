@@ -1,20 +1,21 @@
 package io.ringsim.report;
 
 import static java.util.Objects.requireNonNullElse;
-import io.ringsim.ring.NodeId;
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.HashMap;
+
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunActivity;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.report.Markup.Element;
+import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
 
 /**
  * The stream sessions of a run, for the report and {@code streams.csv}. The file has the column names of Cassandra's
@@ -75,10 +76,14 @@ public final class StreamTable {
             for (int j = 0; j < operation.sessions().size(); j++) {
                 var session = operation.sessions().get(j);
                 var id = RunActivity.sessionId(i, j);
-                var continues = predecessors.getOrDefault(Attempt.of(session, session.attempt() - 1), new ArrayDeque<>()).poll();
+                var continues = predecessors
+                        .getOrDefault(Attempt.of(session, session.attempt() - 1), new ArrayDeque<>())
+                        .poll();
                 rows.add(new Row(id, operation, session, requireNonNullElse(continues, "")));
                 if (!session.failure().isEmpty()) {
-                    predecessors.computeIfAbsent(Attempt.of(session, session.attempt()), _ -> new ArrayDeque<>()).add(id);
+                    predecessors
+                            .computeIfAbsent(Attempt.of(session, session.attempt()), _ -> new ArrayDeque<>())
+                            .add(id);
                 }
             }
         }

@@ -221,7 +221,12 @@ final class WireMessageText {
                         + Amounts.bytes(summary.bytes()) + " in total" + formatReuse(summary));
         register(StreamMessage.Kept.class, kept -> formatHoldings(kept.holdings()));
         register(StreamMessage.StreamInit.class, init -> init.operation() + ", " + formatConnection(init));
-        register(StreamMessage.Prepare.class, prepare -> join("; ", formatOffer(prepare.requests(), prepare.summaries()), prepare.holdings().isEmpty() ? "" : formatHoldings(prepare.holdings())));
+        register(
+                StreamMessage.Prepare.class,
+                prepare -> join(
+                        "; ",
+                        formatOffer(prepare.requests(), prepare.summaries()),
+                        prepare.holdings().isEmpty() ? "" : formatHoldings(prepare.holdings())));
         register(StreamMessage.PrepareSyn.class, prepare -> formatOffer(prepare.requests(), prepare.summaries()));
         register(StreamMessage.PrepareSynAck.class, prepare -> formatOffer(List.of(), prepare.summaries()));
         register(
@@ -281,8 +286,11 @@ final class WireMessageText {
     }
 
     private static String formatHoldings(StreamMessage.Holdings holdings) {
-        long bytes = holdings.files().stream().mapToLong(StreamMessage.Held::bytes).sum();
-        var files = holdings.files().isEmpty() ? "no files" : Amounts.bytes(bytes) + " of " + Amounts.count(holdings.files().size(), "file");
+        long bytes =
+                holdings.files().stream().mapToLong(StreamMessage.Held::bytes).sum();
+        var files = holdings.files().isEmpty()
+                ? "no files"
+                : Amounts.bytes(bytes) + " of " + Amounts.count(holdings.files().size(), "file");
         return "has kept " + files + (holdings.committed().isEmpty() ? "" : "; has committed " + holdings.committed());
     }
 

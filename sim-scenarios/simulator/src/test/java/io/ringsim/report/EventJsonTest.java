@@ -153,7 +153,8 @@ class EventJsonTest {
                         "'kind':'file','node':'n3','attempts':'2','bytes':'1024','outcome':'VISIBLE','sender':'n1','sstable':'3','table':'a.b'",
                         "n3 file (attempts 2, bytes 1 KiB, outcome VISIBLE, sender n1, sstable 3, table a.b)"),
                 new Example(
-                        new RunEvent.FaultHit(AT, N1, N3, "p", "loss at 1s dropped COMPLETE", Optional.empty(), "", 0, "", "", 0, 0),
+                        new RunEvent.FaultHit(
+                                AT, N1, N3, "p", "loss at 1s dropped COMPLETE", Optional.empty(), "", 0, "", "", 0, 0),
                         "'kind':'fault-hit','node':'n1','plan':'p','text':'loss at 1s dropped COMPLETE','to':'n3'",
                         "n1 fault: loss at 1s dropped COMPLETE"),
                 new Example(new RunEvent.LoadSampled(AT, N1, 0), "'kind':'node-load','node':'n1'", "n1 node load"),

@@ -228,9 +228,11 @@ final class RunPrinter {
                 .bytes("Sent", SessionRun::bytesSent)
                 .count("Files", SessionRun::filesSent)
                 .count("Retries", SessionRun::retries);
-        return TextTable.of(operation.sessions().stream().noneMatch(SessionRun::isResumed)
-                ? table
-                : table.count("Attempt", session -> session.attempt() + 1).bytes("Reused", SessionRun::bytesReused));
+        return TextTable.of(
+                operation.sessions().stream().noneMatch(SessionRun::isResumed)
+                        ? table
+                        : table.count("Attempt", session -> session.attempt() + 1)
+                                .bytes("Reused", SessionRun::bytesReused));
     }
 
     private static Color color(RunResult.OperationRun operation) {

@@ -112,7 +112,7 @@ public record HostMetrics(
             long receivedBytes,
             long sentBytes,
             long retries,
- long reusedBytes,
+            long reusedBytes,
             List<Netstats> transfers,
             SortedMap<NodeId, Long> rateLimits) {
         /** The metrics of a host that has not streamed. */
@@ -125,7 +125,8 @@ public record HostMetrics(
 
         /** Returns a copy with the given rate limits. */
         public Streams withRateLimits(SortedMap<NodeId, Long> limits) {
-            return new Streams(active, completed, failed, receivedBytes, sentBytes, retries, reusedBytes, transfers, limits);
+            return new Streams(
+                    active, completed, failed, receivedBytes, sentBytes, retries, reusedBytes, transfers, limits);
         }
     }
 

@@ -61,7 +61,8 @@ public final class HostStreams {
                 earlier.receivedBytes()
                         + sum(more, session -> session.received().bytes()),
                 earlier.sentBytes() + sum(more, session -> session.sent().bytes()),
-                earlier.retries() + sum(more, session -> session.received().retries()), earlier.reusedBytes() + sum(more, session -> session.received().reusedBytes()),
+                earlier.retries() + sum(more, session -> session.received().retries()),
+                earlier.reusedBytes() + sum(more, session -> session.received().reusedBytes()),
                 transfers,
                 earlier.rateLimits());
     }

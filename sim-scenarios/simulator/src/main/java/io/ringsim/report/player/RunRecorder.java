@@ -8,7 +8,6 @@ import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.report.player.Recording.Link;
 import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.StateChange;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.Impact;
 import java.time.Duration;
