@@ -341,7 +341,7 @@ final class IncomingFiles implements Closeable {
             if (reused.isPresent()) {
                 verify(fileId, reused.get(), isCancelled);
             } else {
-                finish(fileId, file);
+                finish(fileId, file, isCancelled);
             }
         });
     }
@@ -352,8 +352,11 @@ final class IncomingFiles implements Closeable {
 
     /** Adds a kept file to its stream, or deletes it and throws if it is damaged. */
     private void verify(FileId fileId, KeptFiles.Entry<Handle> entry, BooleanSupplier isCancelled) throws IOException {
+        var table = findAvailableTable(fileId.id());
+        var id = entry.handle().id();
         try {
-            var sstable = kept.verify(entry.handle().id(), findAvailableTable(fileId.id()), isCancelled);
+            kept.verify(id, isCancelled);
+            var sstable = kept.open(id, table);
             synchronized (this) {
                 unverified.remove(fileId);
                 requireNonNull(openStreams.get(fileId.id()))
@@ -363,14 +366,12 @@ final class IncomingFiles implements Closeable {
             synchronized (this) {
                 unverified.remove(fileId);
             }
-            kept.giveUp(entry.handle());
-            kept.deleteGivenUp();
             throw damaged;
         }
     }
 
     /** Turns a file into a sealed SSTable, or deletes it and throws. */
-    private void finish(FileId fileId, StreamableFile file) throws IOException {
+    private void finish(FileId fileId, StreamableFile file, BooleanSupplier isCancelled) throws IOException {
         var id = fileId.id();
         var name = "file " + fileId.sequence() + " of " + id.table();
         long reusedBytes = reusedBytesOf(fileId);
@@ -379,6 +380,9 @@ final class IncomingFiles implements Closeable {
         try (receiver) {
             boolean isKept = kept.keepsFilesOf(id.session());
             var sstable = isKept ? kept.seal(id.session(), file, receiver) : receiver.finish();
+            if (reusedBytes > 0) {
+                verifyContinued(sstable, isCancelled);
+            }
             boolean isSynced = Assertion.RECEIVED_FILES_ARE_DURABLE.check(!sstable.isUnsynced(), "in %s", sstable);
             boolean isValid = isSynced && isWithin(sstable, file.sections());
             if (isValid && addSealed(id, new Sealed(file, sstable), reusedBytes)) {
@@ -390,6 +394,16 @@ final class IncomingFiles implements Closeable {
             }
             throw new IOException(
                     name + " has keys outside its declared token ranges, or its stream session has ended");
+        }
+    }
+
+    /** Reads a continued file again, because its first part may have been on the disk for a day. */
+    private void verifyContinued(SSTableReader sstable, BooleanSupplier isCancelled) throws IOException {
+        try {
+            kept.verify(sstable.id(), isCancelled);
+        } catch (CorruptFileException damaged) {
+            sstable.release();
+            throw damaged;
         }
     }
 

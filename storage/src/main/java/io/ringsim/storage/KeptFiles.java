@@ -43,8 +43,8 @@ public final class KeptFiles<F> {
         final KeptFile.Origin origin;
         final Map<FileIdentity, Entry<F>> listed = new LinkedHashMap<>();
 
-        /** Matches the files that have become useless while the session was open. */
-        Predicate<KeptFile> isUseless = file -> false;
+        /** Each matches files that have become useless while the session was open. */
+        final List<Predicate<KeptFile>> forgotten = new ArrayList<>();
 
         boolean isEnding;
 
@@ -171,7 +171,9 @@ public final class KeptFiles<F> {
             files.addAll(open.listed.values());
         }
         for (var entry : files) {
-            if (open == null || entry.kept().validBytes() == 0 || open.isUseless.test(entry.kept())) {
+            if (open == null
+                    || entry.kept().validBytes() == 0
+                    || open.forgotten.stream().anyMatch(isUseless -> isUseless.test(entry.kept()))) {
                 delete.accept(entry.handle());
             } else {
                 add(entry);
@@ -189,7 +191,7 @@ public final class KeptFiles<F> {
 
     /** Deletes the matching files: the idle ones now, and those of the open sessions when these end. */
     public void forget(Predicate<KeptFile> isUseless) {
-        sessions.values().forEach(open -> open.isUseless = open.isUseless.or(isUseless));
+        sessions.values().forEach(open -> open.forgotten.add(isUseless));
         deleteIdle(entry -> isUseless.test(entry.kept()));
     }
 

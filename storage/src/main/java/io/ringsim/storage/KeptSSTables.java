@@ -94,17 +94,42 @@ final class KeptSSTables {
     }
 
     /**
-     * Verifies the checksums of a sealed file, and opens it.
+     * Verifies the checksums of a sealed file. A cancelled verification finds nothing, because no commit follows it.
      *
-     * @throws CorruptFileException if the file is damaged
+     * @throws CorruptFileException if the file is damaged or unreadable, and has been deleted
      */
-    SSTableReader verify(SSTableId id, TableStore table, BooleanSupplier isCancelled) throws IOException {
-        var problems = SSTableVerifier.verifyChecksums(directory.disk(), KeptDirectory.PATH, id, isCancelled);
-        if (!problems.isEmpty()) {
-            Probe.KEPT_FILE_DAMAGED.reach();
-            throw problems.getFirst();
+    void verify(SSTableId id, BooleanSupplier isCancelled) throws CorruptFileException {
+        try {
+            var problems = SSTableVerifier.verifyChecksums(directory.disk(), KeptDirectory.PATH, id, isCancelled);
+            if (!problems.isEmpty()) {
+                throw problems.getFirst();
+            }
+        } catch (IOException failure) {
+            if (!isCancelled.getAsBoolean()) {
+                throw deleteDamaged(id, failure);
+            }
         }
-        return SSTableReader.open(directory.disk(), KeptDirectory.PATH, id, table.table(), table.partitioner());
+    }
+
+    /** Opens a verified file. Throws like {@link #verify}. */
+    SSTableReader open(SSTableId id, TableStore table) throws CorruptFileException {
+        try {
+            return SSTableReader.open(directory.disk(), KeptDirectory.PATH, id, table.table(), table.partitioner());
+        } catch (IOException failure) {
+            throw deleteDamaged(id, failure);
+        }
+    }
+
+    private CorruptFileException deleteDamaged(SSTableId id, IOException failure) {
+        Probe.KEPT_FILE_DAMAGED.reach();
+        giveUp(Handle.ofSealed(id));
+        deleteGivenUp();
+        return new CorruptFileException(
+                KeptDirectory.PATH + "/" + id.filePattern(),
+                0,
+                DiskOutcomes.messageOf(failure),
+                "the file is streamed again",
+                failure);
     }
 
     /** Makes sealed files live, and removes them from the directory. Takes ownership of them, even if it fails. */

@@ -49,8 +49,8 @@ final class StoreStreamingHandlers implements Closeable {
 
     private record SelectionFailed(StreamStore.Select select, IOException reason) implements LocalStore.Extension {}
 
-    /** Signals that a background deletion has finished. */
-    private enum DeletionFinished implements LocalStore.Extension {
+    /** Signals that another thread has changed the kept files. */
+    private enum TidyingDue implements LocalStore.Extension {
         INSTANCE
     }
 
@@ -97,7 +97,7 @@ final class StoreStreamingHandlers implements Closeable {
         this.incoming = new IncomingFiles(engine, record, kept);
         this.tasks = new SessionTasks(io);
         engine.keepTombstonesWhile(this::awaitsStreams);
-        engine.onLowSpace(kept::evict);
+        engine.onLowSpace(() -> changeKeptOnAnyThread(KeptFiles::evict));
         forgetObsoleteTables(List.of());
         tidyKept();
     }
@@ -145,7 +145,7 @@ final class StoreStreamingHandlers implements Closeable {
                 .onMessage(StreamStore.Commit.class, commit -> handleWhenTableExists(commit, /* checkCount= */ 0))
                 .onMessage(StreamStore.Abort.class, this::onAbort)
                 .onMessage(Snapshots.Import.class, this::onImport)
-                .onMessageEquals(DeletionFinished.INSTANCE, this::tidyKept)
+                .onMessageEquals(TidyingDue.INSTANCE, this::tidyKept)
                 .onMessageEquals(ExpiryDue.INSTANCE, this::onExpiryDue);
     }
 
@@ -157,10 +157,15 @@ final class StoreStreamingHandlers implements Closeable {
 
     /** Deletes the kept files of the tables that have been dropped or truncated. Any thread may call this. */
     void forgetObsoleteTables(List<TableId> dropped) {
-        kept.update(files -> files.forget(file -> dropped.contains(file.file().table())
-                || incoming.isObsolete(file.file().table())));
+        changeKeptOnAnyThread(
+                files -> files.forget(file -> dropped.contains(file.file().table())
+                        || incoming.isObsolete(file.file().table())));
+    }
+
+    private void changeKeptOnAnyThread(Consumer<KeptFiles<KeptSSTables.Handle>> change) {
+        kept.update(change);
         if (kept.hasGivenUp()) {
-            context.getSelf().tell(DeletionFinished.INSTANCE);
+            context.getSelf().tell(TidyingDue.INSTANCE);
         }
     }
 
@@ -442,8 +447,7 @@ final class StoreStreamingHandlers implements Closeable {
         io.run(
                 Io.TaskQueue.READ,
                 task,
-                DiskOutcomes.pipeToSelf(
-                        context.getSelf(), any -> DeletionFinished.INSTANCE, reason -> DeletionFinished.INSTANCE));
+                DiskOutcomes.pipeToSelf(context.getSelf(), any -> TidyingDue.INSTANCE, reason -> TidyingDue.INSTANCE));
         return Behaviors.same();
     }
 

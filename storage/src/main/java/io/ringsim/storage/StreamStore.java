@@ -376,9 +376,5 @@ public interface StreamStore {
      * @param isCompleted whether the session has completed, in which case no file may be uncommitted
      * @param unfinished the files of which the store may keep the verified part
      */
-    record Abort(ReceiveId.Session session, boolean isCompleted, List<Unfinished> unfinished) implements Command {
-        public Abort(ReceiveId.Session session, boolean isCompleted) {
-            this(session, isCompleted, List.of());
-        }
-    }
+    record Abort(ReceiveId.Session session, boolean isCompleted, List<Unfinished> unfinished) implements Command {}
 }

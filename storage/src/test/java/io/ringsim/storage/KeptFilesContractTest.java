@@ -160,7 +160,7 @@ class KeptFilesContractTest {
         void complete(List<StreamableFile> selection) {
             assertThat(world.ask(to, replyTo -> commitOf(selection, replyTo)))
                     .isEqualTo(new StreamStore.Committed(id, selection.size()));
-            to.tell(new StreamStore.Abort(id.session(), /* isCompleted= */ true));
+            to.tell(new StreamStore.Abort(id.session(), /* isCompleted= */ true, List.of()));
         }
 
         void fail(StreamStore.Unfinished... unfinished) {

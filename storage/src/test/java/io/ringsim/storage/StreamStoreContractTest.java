@@ -215,8 +215,8 @@ class StreamStoreContractTest {
                 .singleElement()
                 .asString()
                 .contains("NO_SPACE", "50 MiB of shop.", "beside 50 MiB of other streams", "free at least");
-        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("other", PEER, 0), false));
-        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false));
+        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("other", PEER, 0), false, List.of()));
+        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false, List.of()));
 
         assertThat(begin(receiver, new ReceiveId(new ReceiveId.Session("third", PEER, 0), TABLE), 50 << 20))
                 .isEmpty();
@@ -271,7 +271,7 @@ class StreamStoreContractTest {
         copy(source, files.get(1), receiver, 1);
         world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, files.get(0), replyTo));
 
-        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false));
+        receiver.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false, List.of()));
         world.simulation().runFor(Duration.ofSeconds(1));
 
         assertThat(open(receiver)).isEqualTo(new Maintenance.OpenResources(0, 0, 0));

@@ -118,6 +118,9 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
             return session.stream(List.of(), prepare.summaries());
         }
         return selecting(prepare.requests(), "preparing", files -> {
+            if (resumption.isOutdated()) {
+                return lifecycle.rejectOutdated();
+            }
             setup.wire().send(new Prepare(setup.id(), List.of(), summaries(files)));
             return session.stream(files, prepare.summaries());
         });

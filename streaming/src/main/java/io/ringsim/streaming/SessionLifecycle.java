@@ -232,6 +232,9 @@ final class SessionLifecycle {
 
     /** A pause explains a lack of content, and also a lack of messages if the peer sends no keep-alives. */
     private Behavior<Command> failByTimeout(SessionTimeout timeout) {
+        if (setup.settings().resumesStreams() && timeouts.isPeerSilent()) {
+            return fail(FailureCause.CONNECTION, setup.peer() + ": " + timeout.reason());
+        }
         boolean mayBePause =
                 timeout.cause() == FailureCause.STALLED || !setup.settings().sendsKeepAlives();
         return mayBePause && !anyPause().isEmpty()
@@ -267,7 +270,7 @@ final class SessionLifecycle {
         var reason =
                 source + " lacks data of " + tables + " in ranges that it must stream. " + Recovery.remedyFor(source);
         if (source.equals(setup.peer())) {
-            setup.wire().send(new SessionFailed(setup.id(), FailureCause.CORRUPT_FILE, reason));
+            notifyPeer(FailureCause.CORRUPT_FILE, reason);
         }
         return failLocally(source, FailureCause.CORRUPT_FILE, reason);
     }
@@ -327,8 +330,13 @@ final class SessionLifecycle {
 
     /** Fails the session, and notifies the peer. */
     Behavior<Command> fail(FailureCause cause, String reason) {
-        setup.wire().send(new SessionFailed(setup.id(), cause, reason));
+        notifyPeer(cause, reason);
         return failLocally(setup.wire().self(), cause, reason);
+    }
+
+    private void notifyPeer(FailureCause cause, String reason) {
+        setup.wire().send(new SessionFailed(setup.id(), cause, reason));
+        setup.wire().probe(setup.id());
     }
 
     /** Fails a successor whose plan is older than the ring that this node knows. */

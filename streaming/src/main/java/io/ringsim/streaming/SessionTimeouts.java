@@ -54,6 +54,12 @@ final class SessionTimeouts {
         pausedAtNanos = isPaused ? OptionalLong.of(clock.nanos()) : OptionalLong.empty();
     }
 
+    /** Returns whether the peer has missed a keep-alive, so that its silence explains a lack of content. */
+    boolean isPeerSilent() {
+        var period = settings.timeouts().effectivePeriod();
+        return remaining(lastMessageNanos, period.plus(period.dividedBy(2))).isZero();
+    }
+
     void recordProgress() {
         lastMessageNanos = clock.nanos();
         lastProgressNanos = lastMessageNanos;

@@ -27,8 +27,7 @@ record SessionWire(
         if (!isOpen && message instanceof StreamMessage.Chunk) {
             return;
         }
-        // A failure has no number, so that its cause arrives even after a gap.
-        if (isNumbered && !(message instanceof StreamMessage.SessionFailed)) {
+        if (isNumbered) {
             numbers.send(message, this::transmit);
         } else {
             transmit(message);

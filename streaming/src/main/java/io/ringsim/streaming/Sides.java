@@ -55,7 +55,7 @@ final class Sides {
     /** Returns the size of the largest reused file whose checksums the receiver has yet to verify, or 0. */
     static long largestUnverified(Side side) {
         return side.files().stream()
-                .filter(file -> file.attempts() == 0 && file.outcome() == Outcome.TRANSFERRED)
+                .filter(file -> file.reusedBytes() > 0 && file.outcome() == Outcome.TRANSFERRED)
                 .mapToLong(File::bytes)
                 .max()
                 .orElse(0);

@@ -233,7 +233,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     private final Map<String, RunningPlan> plans = new LinkedHashMap<>();
     private final FollowedSessions followed = new FollowedSessions();
 
-    /** The first attempts of this node's failed sessions whose peers may have kept files. */
+    /** The first attempts of the sessions of this node's operations that send files, until they have completed. */
     private final Set<SessionKey> keptByPeers = new LinkedHashSet<>();
 
     /** The version of the newest ring that the node knows. The sessions read it. */
@@ -353,7 +353,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     private void deliver(FromPeer envelope, OpenSession session) {
         var message = (StreamMessage) envelope.message().payload();
-        if (!(envelope.message() instanceof Numbered numbered) || isNext(numbered, session)) {
+        // The cause of a failure counts even after a gap.
+        if (message instanceof SessionFailed
+                || !(envelope.message() instanceof Numbered numbered)
+                || isNext(numbered, session)) {
             session.wire().recorder().onMessage(RangeStreamer.Direction.RECEIVED, message);
             session.actor().tell(message);
         }
@@ -404,6 +407,11 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         var stream = part.stream();
         var succession = part.succession();
         var id = new SessionId(stream.plan(), setup.self(), part.transfers.index(), succession.attempt());
+        if (setup.settings().resumesStreams()
+                && stream.ringVersion().isPresent()
+                && !part.transfers.offers().isEmpty()) {
+            keptByPeers.add(new SessionKey(id.withAttempt(0), part.transfers.peer()));
+        }
         spawn(
                 new SessionKey(id, part.transfers.peer()),
                 stream.operation(),
@@ -440,7 +448,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             running.onRingVersion(ring.version());
             finishIfEnded(running);
         }
-        return forget(file -> file.origin().ringVersion() < ring.version()
+        return forget(file -> !file.origin().isRepair()
+                && file.origin().ringVersion() < ring.version()
                 && !ring.changing().contains(file.origin().initiator()));
     }
 
@@ -489,13 +498,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     private void onOwnSessionEnded(RunningPlan.Part part, StreamSession.Ended ended) {
         var record = ended.event().session();
-        var first = new SessionKey(ended.session().withAttempt(0), part.transfers.peer());
-        if (record.failure().isEmpty()) {
-            keptByPeers.remove(first);
-        } else if (record.keepsFiles()
-                && record.sent().totalFiles() > 0
-                && !part.stream().operation().equals(RangeStreamer.REPAIR)) {
-            keptByPeers.add(first);
+        // A successor without files has not told its peer so.
+        if (record.failure().isEmpty()
+                && (record.id().attempt() == 0 || record.sent().totalFiles() > 0)) {
+            keptByPeers.remove(new SessionKey(ended.session().withAttempt(0), part.transfers.peer()));
         }
         part.onEnded(ended.event(), clock.now())
                 .ifPresent(backoff ->

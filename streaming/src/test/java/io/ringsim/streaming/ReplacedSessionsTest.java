@@ -10,6 +10,7 @@ import static io.ringsim.streaming.StreamRing.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.TableId;
+import io.ringsim.network.MessageFilter.Effect;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
@@ -27,6 +28,7 @@ import io.ringsim.streaming.StreamMessage.StreamInit;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -244,6 +246,35 @@ class ReplacedSessionsTest {
         assertThat(ring.wire)
                 .contains(new SessionFailed(opening.session(), FailureCause.CONNECTION, "n2 has no such session"));
         ring.assertNothingOpen();
+    }
+
+    @Test
+    void aLostSessionFailedIsNoticedAtOnceAndTheSuccessorFindsTheCause() {
+        var events = start(Initiator.SENDER, ORDERS);
+        runFor(10);
+        var isLost = new AtomicBoolean();
+        ring.network.filter((_, _, message) ->
+                message instanceof SessionFailed && !isLost.getAndSet(true) ? Effect.DROP : Effect.PASS);
+
+        ring.disk(receiver).faults().setReadOnly(true);
+
+        assertThat(resultOf(events).cause()).isEqualTo(FailureCause.DISK_ERROR);
+        assertThat(ring.simulation.now()).isLessThan(Duration.ofSeconds(20));
+    }
+
+    @Test
+    void aPeerThatFallsSilentAfterAKeepAliveIsReplaced() {
+        var events = start(Initiator.RECEIVER, ORDERS);
+        runFor(10);
+        ring.network.filter(
+                (_, _, message) -> ((StreamMessage) message).session().attempt() == 0 ? Effect.DROP : Effect.PASS);
+        runFor(10);
+        ring.tell(
+                receiver,
+                new Streamer.FromPeer(source, new StreamMessage.KeepAlive(new SessionId("p", receiver, 0), "")));
+
+        assertThat(resultOf(events).completed()).isTrue();
+        assertThat(sessions(events)).hasSize(2);
     }
 
     @Test

@@ -59,6 +59,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     Operate,
                     ForceRemoval,
                     CancelOperation,
+                    InterruptOperation,
                     RunRepair,
                     CancelRepair,
                     Reconfigure,
@@ -89,6 +90,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     /** Cancels the running operation, which then fails. */
     public record CancelOperation(String reason) implements Command {}
+
+    /** Like {@link CancelOperation}, for an operation that will be tried again, and so keeps its streamed files. */
+    @API(status = API.Status.INTERNAL)
+    public record InterruptOperation(String reason) implements Command {}
 
     /**
      * Starts a repair that yields: the node ends it in favor of another operation, and starts it again afterwards.
@@ -286,6 +291,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Operate.class, handle(operations.interruptions::operate))
                 .onMessage(ForceRemoval.class, handle(force -> operations.tell(Operation.Force.INSTANCE)))
                 .onMessage(CancelOperation.class, handle(this::onCancelOperation))
+                .onMessage(
+                        InterruptOperation.class,
+                        handle(stop -> node.operations.tell(new Operation.Cancel(stop.reason()))))
                 .onMessage(RunRepair.class, handle(operations.interruptions::run))
                 .onMessage(CancelRepair.class, handle(operations.interruptions::cancel))
                 .onMessage(ClientCommand.class, handle(this::onClientCommand))

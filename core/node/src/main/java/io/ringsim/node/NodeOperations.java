@@ -42,7 +42,7 @@ final class NodeOperations {
         this.slot = new OperationSlot(node.context);
         this.interruptions = new RepairInterruptions(slot, node.repairs, this::begin);
         this.notices = new StreamerNotices(
-                node.streamer, node.settings.operations().rules().has(Improvement.RESUMES_STREAMS));
+                node.self, node.streamer, node.settings.operations().rules().has(Improvement.RESUMES_STREAMS));
         notices.onRingChanged(state.knowledge());
     }
 

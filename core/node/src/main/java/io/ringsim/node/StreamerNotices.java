@@ -5,17 +5,22 @@ import io.ringsim.metadata.RingTopology;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.RangeStreamer;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
 
 /** Tells a node's streamer what decides whether it replaces a broken session, and how long it keeps that session's files. */
 final class StreamerNotices {
+    private final NodeId self;
     private final ActorRef<RangeStreamer.Command> streamer;
     private final boolean resumesStreams;
     private int ringVersion;
     private boolean isCancelledByOperator;
 
-    StreamerNotices(ActorRef<RangeStreamer.Command> streamer, boolean resumesStreams) {
+    StreamerNotices(NodeId self, ActorRef<RangeStreamer.Command> streamer, boolean resumesStreams) {
+        this.self = self;
         this.streamer = streamer;
         this.resumesStreams = resumesStreams;
     }
@@ -27,7 +32,10 @@ final class StreamerNotices {
             var changing = knowledge.placements().stream()
                     .filter(placement -> placement.status() != Status.NORMAL)
                     .map(RingTopology.NodePlacement::node)
-                    .toList();
+                    .collect(Collectors.toCollection(ArrayList::new));
+            if (!knowledge.view().ring().isMember(self)) {
+                changing.add(self); // its join may have been aborted
+            }
             streamer.tell(new RangeStreamer.RingChanged(version, changing));
         }
     }

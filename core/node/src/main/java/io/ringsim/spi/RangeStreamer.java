@@ -98,9 +98,9 @@ public interface RangeStreamer {
     record Cancel(String plan, String reason) implements Command {}
 
     /**
-     * Reports that the natural replicas of a range have changed. The kept files of older rings are deleted.
+     * Reports that the natural replicas of a range have changed. The files that changes of older rings have left are deleted.
      *
-     * @param changing the nodes with a pending change, whose files remain
+     * @param changing the nodes that may yet complete a change, whose files remain
      */
     record RingChanged(int version, List<NodeId> changing) implements Command {}
 

@@ -278,7 +278,7 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
             node.tell(new Node.CancelRepair(
                     /* isScheduledOnly= */ true, getContext().getSystem().ignoreRef()));
         } else if (node != null) {
-            node.tell(new Node.CancelOperation(reason));
+            node.tell(new Node.InterruptOperation(reason));
         }
     }
 

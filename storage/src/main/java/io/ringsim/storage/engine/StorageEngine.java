@@ -293,7 +293,7 @@ public final class StorageEngine implements Closeable {
         return settings.rejectsOversizedStreams();
     }
 
-    /** Sets the task that frees space when the disk is about to be full. It runs on a disk thread, and may block. */
+    /** Sets the task that frees space when the disk is about to be full. It runs on any thread, and must not block. */
     public void onLowSpace(Runnable reclaim) {
         sampler.onLowSpace(reclaim);
     }

@@ -158,7 +158,7 @@ class SizedStorageTest {
         store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
 
-        store.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false));
+        store.tell(new StreamStore.Abort(new ReceiveId.Session("plan", PEER, 0), false, List.of()));
         tell(store, replyTo -> write(0, MIB, replyTo));
 
         assertThat(answers.get(1)).isInstanceOf(StreamStore.IoFailed.class);
