@@ -1,5 +1,5 @@
 ringsim: 1
-description: A lost File fails its session, and the next attempt of the bootstrap completes.
+description: A lost File fails its session, and a new session sends the rest.
 ring:
   datacenters: { dc1: { nodes: 3, num_tokens: 4 } }
 keyspaces:
@@ -8,7 +8,8 @@ keyspaces:
     tables: { orders: { rows: 100, row: 1KiB } }
 timeline:
   - { at: 0s, fault: loss, message: FILE, from: n1, skip: 1, next: 1 }
-  - { at: 1s, do: bootstrap, node: n4, retry: 30s }
+  - { at: 1s, do: bootstrap, node: n4 }
 expect:
   - { metric: failed_sessions, min: 1 }
+  - { metric: reused_files, min: 1 }
   - { messages: [FILE from n1, SESSION_FAILED, PREPARE, SESSION_COMPLETED], between: [n1, n4] }
