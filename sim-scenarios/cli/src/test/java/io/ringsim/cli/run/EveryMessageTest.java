@@ -9,6 +9,7 @@ import io.ringsim.file.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,11 +35,8 @@ class EveryMessageTest {
         assertThat(result.out())
                 .containsPattern("Message +duplicate\n")
                 .containsPattern("\nCREDIT from n2 to n1 +ok\n")
-                .containsPattern(
-                        "\nRETRY of file 0 of shop.orders from n2 to n1 +retried \\+10(\\.\\d)?s \\+\\d+ KiB\n")
+                .containsPattern("\nRETRY of file 0 of shop.orders from n2 to n1 +ok\n")
                 .contains("1 run: 1 passed; " + trials.size() + " trials: " + trials.size() + " passed");
-        assertThat(Files.readString(out.resolve("every-message-bootstrap/experiment.html")))
-                .contains("duplicated RETRY of file 0 of shop.orders from n2 to n1");
 
         var first = trials.get(0);
         var step = first.command().replaceFirst(".*'(timeline.*)'.*", "$1");
@@ -46,8 +44,43 @@ class EveryMessageTest {
                 "run", BOOTSTRAP, "--set", "every_message=[]", "--set", step, "--out", out.toString());
         assertThat(again.exitCode()).as(again.err()).isZero();
         assertThat(SuiteResult.read(out).scenarios())
-                .map(ScenarioResult::failedAttempts)
-                .containsExactly(first.failedAttempts());
+                .map(ScenarioResult::metrics)
+                .containsExactly(first.metrics());
+    }
+
+    @Tag("full")
+    @Test
+    void aLostMessageCostsSecondsAndNoSecondAttempt() {
+        requirePassedTrials(CommandResult.with(
+                "run", BOOTSTRAP, "--set", "every_message=loss", "--set", ONE_SMALL_FILE, "--out", out.toString()));
+    }
+
+    @Tag("full")
+    @Test
+    void withoutReplacementAFailedAttemptNamesItsLostMessage() throws IOException {
+        var result = CommandResult.with(
+                "run",
+                BOOTSTRAP,
+                "--set",
+                "every_message=loss",
+                "--set",
+                "model.stream_resume_timeout=0s",
+                "--set",
+                ONE_SMALL_FILE,
+                "--out",
+                out.toString());
+
+        assertThat(result.exitCode()).as(result.out()).isZero();
+        assertThat(result.out()).containsPattern("\nRETRY of file 0 of shop.orders from n2 to n1 +retried \\+1\\d");
+        assertThat(Files.readString(out.resolve("every-message-bootstrap/experiment.html")))
+                .contains("dropped RETRY of file 0 of shop.orders from n2 to n1");
+        for (var trial : SuiteResult.read(out).scenarios()) {
+            var message = trial.variant().getOrDefault(Variant.MESSAGE, "").replaceAll(" \\(skip.*| at \\S+", "");
+            assertThat(trial.failedAttempts())
+                    .as(trial.name())
+                    .hasSizeLessThanOrEqualTo(1)
+                    .allMatch(reason -> reason.replaceAll(" at \\d+\\w*B", "").contains(message));
+        }
     }
 
     @Tag("full")
@@ -100,7 +133,10 @@ class EveryMessageTest {
         assertThat(requirePassedTrials(result)).hasSizeGreaterThan(400);
     }
 
-    /** Also asserts that each fault has met its message, that no delay fails an attempt, and that a failure names the message. */
+    /**
+     * Also asserts that each fault has met its message, that no trial costs more than a minute, and that only a stopped node
+     * fails an attempt.
+     */
     private List<ScenarioResult> requirePassedTrials(CommandResult result) {
         assertThat(result.exitCode()).as(result.out()).isZero();
         assertThat(result.out()).doesNotContain("matched no message");
@@ -108,11 +144,9 @@ class EveryMessageTest {
                 .filter(variant -> Variant.isMessageTrial(variant.variant()))
                 .toList();
         for (var trial : trials) {
-            var message = trial.variant().getOrDefault(Variant.MESSAGE, "").replaceAll(" \\(skip.*| at \\S+", "");
-            assertThat(trial.failedAttempts())
-                    .as(trial.name())
-                    .hasSizeLessThanOrEqualTo("delay".equals(trial.variant().get(Variant.FAULT)) ? 0 : 1)
-                    .allMatch(reason -> reason.replaceAll(" at \\d+\\w*B", "").contains(message));
+            boolean stopsANode = trial.variant().getOrDefault(Variant.FAULT, "").matches("(kill|crash)-.*");
+            assertThat(trial.failedAttempts()).as(trial.name()).hasSizeLessThanOrEqualTo(stopsANode ? 1 : 0);
+            assertThat(trial.cost().orElseThrow().time()).as(trial.name()).isLessThanOrEqualTo(Duration.ofMinutes(1));
         }
         return trials;
     }
