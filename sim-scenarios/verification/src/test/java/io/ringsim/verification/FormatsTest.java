@@ -42,6 +42,7 @@ class FormatsTest {
     /** Each class that stores data with the codec or sends it to any release, with the types that it writes. */
     private static final Map<String, List<String>> LASTING_USERS = new TreeMap<>(Map.of(
             "GreetingSerializer", List.of("host.cluster.HostGreeting"),
+            "KeptDirectory", List.of("storage.KeptDirectory$Label"),
             "KeyRequests", List.of("data.Mutation"),
             "Manifest", List.of("spi.Snapshots$OldCopy", "storage.table.IncompleteRanges", "storage.table.RepairTimes"),
             "NodeRecordFile", List.of("spi.NodeRecord"),
