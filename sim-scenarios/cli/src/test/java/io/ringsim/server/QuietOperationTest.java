@@ -37,6 +37,8 @@ class QuietOperationTest {
     void oneHostStartsRestartsAndStopsWithoutAWarning() throws IOException {
         var place = lan.place("h1");
         var host = host("h1", "r1", place, List.of(place), 3);
+        // One host cannot survive its own loss, and rightly warns if a keyspace asks for redundancy.
+        host.option("-Dringsim.host.keyspaces.shop.replication.dc1=1");
 
         for (int start = 1; start <= 2; start++) {
             host.startCommand();
