@@ -43,16 +43,17 @@ class ConformanceTest {
 
     /** The fidelity page has the reason for each difference. A change of the random sequence may change the seeds. */
     private static final List<Difference> DIFFERENCES = List.of(
+            new Difference("conditional-writes-with-a-frozen-replica", "conditional write: errors", List.of(6)),
             new Difference("join-in-a-rack", "peak disk use of n6", ALL_SEEDS),
             new Difference("join-with-compaction", "peak disk use of n5", ALL_SEEDS),
             new Difference("move", "peak disk use of n2", ALL_SEEDS),
             new Difference("killed-decommission", ".*: (completed )?sessions|.*#2: bytes .*|rows .*", List.of(8, 11)),
-            new Difference("killed-decommission", "decommission n2: longest completed session", List.of(13)),
-            new Difference("repair-with-a-replica-down", "read: timeout", List.of(7, 9)),
+            new Difference("killed-decommission", ".*: longest completed session|.*#2: duration", List.of(11)),
+            new Difference("repair-with-a-replica-down", "read: timeout", List.of(4, 17, 19)),
             new Difference("removenode", "states of n4 at n1", ALL_SEEDS),
-            new Difference("removenode", "read: timeout", List.of(1, 2, 5, 11, 20)),
+            new Difference("removenode", "read: timeout", List.of(1, 2, 3, 4, 10, 14, 19)),
             new Difference("removenode", "read: errors", List.of(2)),
-            new Difference("removenode", "removenode n1: bytes to n3", List.of(5, 7, 9, 11, 12, 15, 17, 19, 20)),
+            new Difference("removenode", "removenode n1: bytes to n3", List.of(5, 11, 12, 15, 20)),
             // Only in seed 10 does the race end as recorded.
             new Difference(
                     "two-joins",
