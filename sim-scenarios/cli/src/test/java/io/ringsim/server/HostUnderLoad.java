@@ -44,6 +44,7 @@ import java.util.concurrent.locks.LockSupport;
  * <ul>
  *   <li>{@code write}: writes continuously through its nodes at QUORUM, and records acknowledged writes in a file.
  *   <li>{@code pause}: pauses the writes.
+ *   <li>{@code load FILE}: writes a row for each key in the file at ALL, and repeats the writes that fail.
  *   <li>{@code verify FILE}: reads every write in the file at QUORUM, and prints how many were found out of how many.
  *   <li>{@code read SECONDS}: reads at QUORUM for that time, without retries, and prints the outcomes of failed reads.
  *   <li>{@code actors}: lists the actors of its nodes.
@@ -54,7 +55,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class HostUnderLoad {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int READERS = 16;
+    private static final int CLIENTS = 16;
     private static final int LEVEL = 4;
     /** The pause between two writes, which keeps their number small enough to read all of them at the end. */
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
@@ -110,6 +111,8 @@ final class HostUnderLoad {
             return "paused " + written;
         } else if (line.equals("actors")) {
             return actors();
+        } else if (line.startsWith("load ")) {
+            return load(Path.of(line.substring("load ".length())));
         } else if (line.startsWith("read ")) {
             return read(Duration.ofSeconds(Long.parseLong(line.substring("read ".length()))));
         }
@@ -141,7 +144,7 @@ final class HostUnderLoad {
             LockSupport.parkNanos(PAUSE_NANOS);
             var name = keyPrefix + "-" + i;
             var node = node(i);
-            if (node.isPresent() && written(node.get(), name)) {
+            if (node.isPresent() && written(node.get(), name, ConsistencyLevel.QUORUM)) {
                 try {
                     Files.writeString(acknowledged, name + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 } catch (IOException failed) {
@@ -150,6 +153,20 @@ final class HostUnderLoad {
                 written++;
             }
         }
+    }
+
+    private String load(Path keys) throws IOException {
+        var names = Files.readAllLines(keys);
+        var node = node(0).orElseThrow();
+        try (var writers = Executors.newFixedThreadPool(CLIENTS)) {
+            names.stream()
+                    .map(name -> CompletableFuture.runAsync(
+                            () -> Wait.until("a write succeeds", () -> written(node, name, ConsistencyLevel.ALL)),
+                            writers))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        return "loaded " + names.size();
     }
 
     private Optional<ActorRef<Node.Command>> node(int number) {
@@ -178,13 +195,13 @@ final class HostUnderLoad {
         }
     }
 
-    private boolean written(ActorRef<Node.Command> node, String name) {
+    private boolean written(ActorRef<Node.Command> node, String name, ConsistencyLevel level) {
         var row = Row.of(Bytes.utf8("r"), Cell.live(Bytes.utf8("v"), 1, Bytes.utf8("value of " + name)));
         var mutation = Mutation.of(ORDERS, Partition.of(key(name), row));
         try {
             return AskPattern.<Node.Command, WriteOutcome>ask(
                                     node,
-                                    replyTo -> new ClientCommand.Write(mutation, ConsistencyLevel.QUORUM, replyTo),
+                                    replyTo -> new ClientCommand.Write(mutation, level, replyTo),
                                     TIMEOUT,
                                     process.system().scheduler())
                             .toCompletableFuture()
@@ -202,7 +219,7 @@ final class HostUnderLoad {
             int number = i;
             checks.add(() -> isThere(names.get(number), number));
         }
-        var readers = Executors.newFixedThreadPool(READERS);
+        var readers = Executors.newFixedThreadPool(CLIENTS);
         var missing = new ArrayList<String>();
         var found = readers.invokeAll(checks);
         for (int i = 0; i < names.size(); i++) {
