@@ -202,7 +202,7 @@ class ReplacedSessionsTest {
         ring.tell(source, new RangeStreamer.Cancel("p", "enough"));
 
         assertThat(resultOf(events).cause()).isEqualTo(FailureCause.CANCELLED);
-        ring.tell(source, new RangeStreamer.OperationOver());
+        ring.tell(source, RangeStreamer.OperationOver.INSTANCE);
         runFor(5);
         assertThat(sessions(events)).hasSize(1);
         assertThat(ring.disk(receiver).usedBytes()).isZero();

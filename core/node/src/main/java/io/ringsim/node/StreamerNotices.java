@@ -49,7 +49,7 @@ final class StreamerNotices {
         boolean isOver = isCancelledByOperator || outcome instanceof Operation.Completed;
         isCancelledByOperator = false;
         if (resumesStreams && isOver && streamsOwnPlans(kind)) {
-            streamer.tell(new RangeStreamer.OperationOver());
+            streamer.tell(RangeStreamer.OperationOver.INSTANCE);
         }
     }
 

@@ -105,7 +105,9 @@ public interface RangeStreamer {
     record RingChanged(int version, List<NodeId> changing) implements Command {}
 
     /** Reports that this node's operation has completed, or that an operator has cancelled it. Its kept files are deleted. */
-    record OperationOver() implements Command {}
+    enum OperationOver implements Command {
+        INSTANCE
+    }
 
     /** Reports that ranges are repaired. The files that earlier repairs have left in them are deleted. */
     record Repaired(KeyspaceRanges ranges) implements Command {}
