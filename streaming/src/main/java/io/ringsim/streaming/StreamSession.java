@@ -151,7 +151,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** A message from a session to its owner. */
-    sealed interface Report extends RangeStreamer.Extension {}
+    sealed interface Report extends Streamer.Message {}
 
     record EventOccurred(SessionId session, RangeStreamer.Event event) implements Report {}
 

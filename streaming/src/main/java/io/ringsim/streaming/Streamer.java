@@ -201,17 +201,21 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
     }
 
+    /** A message that this streamer accepts in addition to those of every {@link RangeStreamer}. */
+    sealed interface Message extends RangeStreamer.Extension
+            permits GetSessions, SetThroughput, FromPeer, ConnectionLost, SuccessorDue, StreamSession.Report {}
+
     /** Requests the number of open sessions. */
-    public record GetSessions(ActorRef<? super Sessions> replyTo) implements RangeStreamer.Extension {}
+    public record GetSessions(ActorRef<? super Sessions> replyTo) implements Message {}
 
     public record Sessions(int open) {}
 
     /** Changes the limits of all sessions, including those in progress, like {@code nodetool setstreamthroughput}. */
-    public record SetThroughput(Throughput limits) implements RangeStreamer.Extension {}
+    public record SetThroughput(Throughput limits) implements Message {}
 
-    record FromPeer(NodeId peer, StreamMessage message) implements RangeStreamer.Extension {}
+    record FromPeer(NodeId peer, StreamMessage message) implements Message {}
 
-    record ConnectionLost(NodeId peer, String reason) implements RangeStreamer.Extension {}
+    record ConnectionLost(NodeId peer, String reason) implements Message {}
 
     /** Identifies a session on this node. */
     private record SessionKey(SessionId id, NodeId peer) {}
@@ -221,7 +225,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             ActorRef<StreamSession.Command> actor, SessionWire wire, Optional<RunningPlan.Part> part) {}
 
     /** Signals that the backoff of a part has ended. */
-    private record SuccessorDue(RunningPlan.Part part) implements RangeStreamer.Extension {}
+    private record SuccessorDue(RunningPlan.Part part) implements Message {}
 
     private final Setup setup;
     private final BiConsumer<SessionStep, SessionRecorder> stepObserver;
@@ -290,27 +294,41 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     @Override
     public Receive<RangeStreamer.Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(FromPeer.class, this::route)
-                .onMessage(RangeStreamer.Stream.class, this::onStream)
-                .onMessage(RangeStreamer.Cancel.class, this::onCancel)
-                .onMessage(SuccessorDue.class, this::onSuccessorDue)
-                .onMessage(RangeStreamer.RingChanged.class, this::onRingChanged)
-                .onMessage(RangeStreamer.OperationOver.class, _ -> onOperationOver())
-                .onMessage(RangeStreamer.Repaired.class, this::onRepaired)
-                .onMessage(StreamSession.EventOccurred.class, this::onSessionEvent)
-                .onMessage(StreamSession.Ended.class, this::onEnded)
-                .onMessage(ConnectionLost.class, this::onConnectionLost)
-                .onMessage(GetSessions.class, this::onGetSessions)
-                .onMessage(SetThroughput.class, this::onSetThroughput)
-                .build();
+        return newReceiveBuilder().onAnyMessage(this::onCommand).build();
+    }
+
+    private Behavior<RangeStreamer.Command> onCommand(RangeStreamer.Command command) {
+        switch (command) {
+            case RangeStreamer.Stream stream -> onStream(stream);
+            case RangeStreamer.Cancel cancel -> onCancel(cancel);
+            case RangeStreamer.RingChanged ring -> onRingChanged(ring);
+            case RangeStreamer.OperationOver _ -> onOperationOver();
+            case RangeStreamer.Repaired repaired -> onRepaired(repaired);
+            case Message message -> onOwnMessage(message);
+            case RangeStreamer.Extension _ -> {
+                return Behaviors.unhandled();
+            }
+        }
+        return this;
+    }
+
+    private void onOwnMessage(Message message) {
+        switch (message) {
+            case FromPeer envelope -> route(envelope);
+            case SuccessorDue due -> onSuccessorDue(due);
+            case StreamSession.EventOccurred(var session, var event) -> report(session, event);
+            case StreamSession.Ended ended -> onEnded(ended);
+            case ConnectionLost lost -> onConnectionLost(lost);
+            case GetSessions get -> get.replyTo().tell(new Sessions(sessions.size()));
+            case SetThroughput change -> throttles.setLimits(change.limits());
+        }
     }
 
     /**
      * Delivers a message to its session, or spawns the follower if the message opens a session. The first StreamInit only
      * spawns the follower. An opening message of profile 0.6 is also delivered, because it is part of the handshake.
      */
-    private Behavior<RangeStreamer.Command> route(FromPeer envelope) {
+    private void route(FromPeer envelope) {
         var message = (StreamMessage) envelope.message().payload();
         var key = new SessionKey(message.session(), envelope.peer());
         var session = sessions.get(key);
@@ -329,7 +347,6 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                     message.session(), FailureCause.CONNECTION, setup.self() + " has no such session");
             setup.network().send(setup.self(), envelope.peer(), SessionWire.CHANNEL, answer);
         }
-        return this;
     }
 
     /** Returns whether a message only probes a session that has ended here, as the last one of each peer does. */
@@ -387,7 +404,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         return !(message instanceof StreamInit) && message.session().initiator().equals(peer);
     }
 
-    private Behavior<RangeStreamer.Command> onStream(RangeStreamer.Stream stream) {
+    private void onStream(RangeStreamer.Stream stream) {
         boolean hasOneConnection = RangeStreamer.WITH_ONE_CONNECTION.contains(stream.operation());
         var plan = StreamPlan.of(
                 setup.self(),
@@ -400,7 +417,6 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         running.onRingVersion(ringVersion);
         running.parts().forEach(this::initiate);
         finishIfEnded(running);
-        return this;
     }
 
     private void initiate(RunningPlan.Part part) {
@@ -419,15 +435,14 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 end -> StreamSession.initiate(end, part.transfers, stream, succession));
     }
 
-    private Behavior<RangeStreamer.Command> onSuccessorDue(SuccessorDue due) {
+    private void onSuccessorDue(SuccessorDue due) {
         if (due.part().tryResume()) {
             Probe.SESSION_REPLACED.reach();
             initiate(due.part());
         }
-        return this;
     }
 
-    private Behavior<RangeStreamer.Command> onCancel(RangeStreamer.Cancel cancel) {
+    private void onCancel(RangeStreamer.Cancel cancel) {
         for (var session : sessions.entrySet()) {
             SessionId id = session.getKey().id();
             if (isInitiatedLocally(id) && id.plan().equals(cancel.plan())) {
@@ -439,61 +454,56 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             running.onCancelled(setup.self(), cancel.reason());
             finishIfEnded(running);
         }
-        return this;
     }
 
-    private Behavior<RangeStreamer.Command> onRingChanged(RangeStreamer.RingChanged ring) {
+    private void onRingChanged(RangeStreamer.RingChanged ring) {
         ringVersion = ring.version();
         for (var running : List.copyOf(plans.values())) {
             running.onRingVersion(ring.version());
             finishIfEnded(running);
         }
-        return forget(file -> !file.origin().isRepair()
+        forget(file -> !file.origin().isRepair()
                 && file.origin().ringVersion() < ring.version()
                 && !ring.changing().contains(file.origin().initiator()));
     }
 
-    private Behavior<RangeStreamer.Command> onOperationOver() {
+    private void onOperationOver() {
         keptByPeers.forEach(session ->
                 setup.network().send(setup.self(), session.peer(), SessionWire.CHANNEL, new DiscardKept(session.id())));
         keptByPeers.clear();
-        return forgetOperationOf(setup.self());
+        forgetOperationOf(setup.self());
     }
 
-    private Behavior<RangeStreamer.Command> forgetOperationOf(NodeId node) {
-        return forget(
-                file -> !file.origin().isRepair() && file.origin().initiator().equals(node));
+    private void forgetOperationOf(NodeId node) {
+        forget(file -> !file.origin().isRepair() && file.origin().initiator().equals(node));
     }
 
-    private Behavior<RangeStreamer.Command> onRepaired(RangeStreamer.Repaired repaired) {
-        return forget(file -> file.origin().isRepair() && file.liesIn(repaired.ranges()));
+    private void onRepaired(RangeStreamer.Repaired repaired) {
+        forget(file -> file.origin().isRepair() && file.liesIn(repaired.ranges()));
     }
 
-    private Behavior<RangeStreamer.Command> forget(Predicate<KeptFile> isUseless) {
+    private void forget(Predicate<KeptFile> isUseless) {
         setup.store().tell(new StreamStore.Forget(isUseless));
-        return this;
     }
 
-    private Behavior<RangeStreamer.Command> onConnectionLost(ConnectionLost lost) {
+    private void onConnectionLost(ConnectionLost lost) {
         for (var session : sessions.entrySet()) {
             if (session.getKey().peer().equals(lost.peer())) {
                 session.getValue().actor().tell(new StreamSession.ConnectionLost(lost.reason()));
             }
         }
-        return this;
     }
 
-    private Behavior<RangeStreamer.Command> onEnded(StreamSession.Ended ended) {
+    private void onEnded(StreamSession.Ended ended) {
         var session =
                 sessions.remove(new SessionKey(ended.session(), ended.event().peer()));
         Assertion.SESSION_ENDS_ONCE.check(session != null, "session %s ended twice", ended.session());
         if (session == null) {
-            return this;
+            return;
         }
         getContext().stop(session.actor());
         report(ended.session(), ended.event());
         session.part().ifPresent(part -> onOwnSessionEnded(part, ended));
-        return this;
     }
 
     private void onOwnSessionEnded(RunningPlan.Part part, StreamSession.Ended ended) {
@@ -507,21 +517,6 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 .ifPresent(backoff ->
                         getContext().scheduleOnce(backoff, getContext().getSelf(), new SuccessorDue(part)));
         finishIfEnded(requireNonNull(plans.get(ended.session().plan())));
-    }
-
-    private Behavior<RangeStreamer.Command> onSessionEvent(StreamSession.EventOccurred occurred) {
-        report(occurred.session(), occurred.event());
-        return this;
-    }
-
-    private Behavior<RangeStreamer.Command> onSetThroughput(SetThroughput change) {
-        throttles.setLimits(change.limits());
-        return this;
-    }
-
-    private Behavior<RangeStreamer.Command> onGetSessions(GetSessions get) {
-        get.replyTo().tell(new Sessions(sessions.size()));
-        return this;
     }
 
     private void finishIfEnded(RunningPlan running) {
