@@ -11,28 +11,40 @@ import java.util.TreeMap;
 
 /** Compares a node's disk with its {@link Inventory}. */
 public final class MissingData {
-    private static final String MISSING = "is missing";
+    /** The way in which a path has lost data. */
+    public enum Loss {
+        MISSING("is missing"),
+        OLDER_COPY("is an older copy");
+
+        private final String description;
+
+        Loss(String description) {
+            this.description = description;
+        }
+
+        /** Returns the words that follow the path in a message. */
+        public String description() {
+            return description;
+        }
+    }
 
     private MissingData() {}
 
-    /**
-     * Returns the paths that have lost data, each with a description such as {@code is missing}. Changes nothing and does
-     * not lock the disk, so the node may be running.
-     */
-    public static SortedMap<String, String> find(Disk disk, Partitioner partitioner) throws IOException {
-        var problems = new TreeMap<String, String>();
+    /** Returns the paths that have lost data. Changes nothing and does not lock the disk, so the node may be running. */
+    public static SortedMap<String, Loss> find(Disk disk, Partitioner partitioner) throws IOException {
+        var problems = new TreeMap<String, Loss>();
         for (var entry : Inventory.read(disk).entrySet()) {
             var path = entry.getKey();
             boolean isMissing = isTable(path) ? disk.list(path).isEmpty() : !disk.exists(path);
             if (isMissing) {
-                problems.put(path, MISSING);
+                problems.put(path, Loss.MISSING);
             } else if (isTable(path) && TableStore.isOlder(disk, path, partitioner, entry.getValue())) {
-                problems.put(path, "is an older copy");
+                problems.put(path, Loss.OLDER_COPY);
             }
         }
         if (hasLostRecord(disk)) {
             problems.clear();
-            problems.put(NodeRecordFile.NAME, MISSING);
+            problems.put(NodeRecordFile.NAME, Loss.MISSING);
             return problems;
         }
         if (problems.isEmpty()) {
@@ -47,7 +59,7 @@ public final class MissingData {
             // The store opens a table without its directory as incomplete everywhere.
             problems.entrySet()
                     .removeIf(problem -> isTable(problem.getKey())
-                            && (problem.getValue().equals(MISSING)
+                            && (problem.getValue() == Loss.MISSING
                                     || schema.get().isObsolete(TableDirectories.parse(problem.getKey()))));
         }
         return problems;

@@ -139,8 +139,8 @@ public final class DirectoryIdentities {
         for (var node : nodes(settings, disks)) {
             if (protects(node)) {
                 MissingData.find(disks.of(node).disk(), settings.partitioner())
-                        .forEach((path, problem) ->
-                                lost.add(node + " has lost acknowledged data: " + path + " " + problem));
+                        .forEach((path, loss) ->
+                                lost.add(node + " has lost acknowledged data: " + path + " " + loss.description()));
             }
         }
         if (!lost.isEmpty()) {
