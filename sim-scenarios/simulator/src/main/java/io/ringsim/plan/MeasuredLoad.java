@@ -8,11 +8,10 @@ import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Today's utilization of the busiest node, as an operator has measured it. A plan scales it by the {@link LoadRatio},
@@ -24,6 +23,9 @@ import java.util.function.BiConsumer;
 public record MeasuredLoad(Optional<Double> cpu, Optional<Double> disk) {
     /** The utilization above which real requests may time out, because they arrive in bursts and are retried. */
     private static final double HIGH_UTILIZATION = 0.7;
+
+    /** The highest utilization of a measured resource under the change, and the sentence that reports it. */
+    public record Peak(double utilization, String text) {}
 
     /** Returns the forecast with the failures, risks and doubts that follow from the load of its busiest node. */
     public Forecast applyTo(Forecast forecast) {
@@ -40,17 +42,17 @@ public record MeasuredLoad(Optional<Double> cpu, Optional<Double> disk) {
                 .mapToDouble(LoadRatio.Ratio::peak)
                 .summaryStatistics();
         double lowestShare = peaks.getCount() > 1 ? peaks.getMin() / peaks.getMax() : 1;
-        scaledBy(ratio).forEach((text, utilization) -> {
-            if (utilization * lowestShare > 1) {
-                failures.add(new Rehearsal.Failure(PlanVerdict.WILL_FAIL, "client traffic", text));
-            } else if (utilization > 1) {
+        for (var peak : scaledBy(ratio)) {
+            if (peak.utilization() * lowestShare > 1) {
+                failures.add(new Rehearsal.Failure(PlanVerdict.WILL_FAIL, "client traffic", peak.text()));
+            } else if (peak.utilization() > 1) {
                 String input = "today's utilization of the busiest node in " + mostAffected(ratio) + "; above " + limit
                         + ", the change fails: mpstat 60 1; iostat -x 60 2";
-                doubts.add(new Forecast.Doubt("client traffic: " + text, List.of(input)));
-            } else if (utilization > HIGH_UTILIZATION) {
-                warnings.add(Warning.of(WarningKind.OVERLOAD, text, "real requests may time out"));
+                doubts.add(new Forecast.Doubt("client traffic: " + peak.text(), List.of(input)));
+            } else if (peak.utilization() > HIGH_UTILIZATION) {
+                warnings.add(Warning.of(WarningKind.OVERLOAD, peak.text(), "real requests may time out"));
             }
-        });
+        }
 
         // A cost that the user has set lets the simulation decide.
         var costs = forecast.change().scenario().model().costs();
@@ -80,17 +82,21 @@ public record MeasuredLoad(Optional<Double> cpu, Optional<Double> disk) {
         return scenario.hasBackgroundTraffic() && (cpu.isPresent() || disk.isPresent() || areRequestsFree);
     }
 
-    /** Returns a sentence for each measured resource, with its highest utilization under the change. */
-    public Map<String, Double> scaledBy(LoadRatio ratio) {
-        var scaled = new LinkedHashMap<String, Double>();
+    /** Returns the peak of each measured resource. */
+    public List<Peak> scaledBy(LoadRatio ratio) {
+        return Stream.concat(
+                        cpu.map(today -> peakOf("CPU", today, ratio)).stream(),
+                        disk.map(today -> peakOf("disk", today, ratio)).stream())
+                .toList();
+    }
+
+    private static Peak peakOf(String resource, double today, LoadRatio ratio) {
+        double utilization = today * ratio.highest();
         String condition = ratio.datacenters().size() > 1 ? ", if the measured node is in " + mostAffected(ratio) : "";
-        BiConsumer<String, Double> add = (resource, today) -> scaled.put(
-                "the busiest " + resource + " reaches " + Amounts.percentage(today * ratio.highest()) + ", from "
-                        + Amounts.percentage(today) + " today" + condition,
-                today * ratio.highest());
-        cpu.ifPresent(today -> add.accept("CPU", today));
-        disk.ifPresent(today -> add.accept("disk", today));
-        return scaled;
+        return new Peak(
+                utilization,
+                "the busiest " + resource + " reaches " + Amounts.percentage(utilization) + ", from "
+                        + Amounts.percentage(today) + " today" + condition);
     }
 
     /** Returns the datacenter with the highest ratio. */

@@ -75,7 +75,7 @@ final class PlanPrinter {
         var utilization = new ArrayList<String>();
         forecast.likely().result().load().ifPresent(load -> {
             utilization.add(load.describe() + ".");
-            utilization.addAll(measured.scaledBy(load).keySet());
+            measured.scaledBy(load).forEach(peak -> utilization.add(peak.text()));
         });
         var doubts = forecast.openDoubts().stream().map(Forecast.Doubt::reason);
         this.summary = new PlanSummary(
