@@ -161,6 +161,7 @@ public final class FaultHistory {
         /** Records that the end of another fault has injected this one, as a stuck disk ends with a crash. */
         public void setInjectedBy(Period earlier) {
             step = earlier.step;
+            isTriggered |= earlier.concernsMessage();
         }
 
         /** Returns the step as its author recognizes it: {@code partition at 12s}, or {@code step cut (partition at 12s)}. */

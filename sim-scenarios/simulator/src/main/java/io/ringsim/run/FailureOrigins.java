@@ -33,8 +33,22 @@ record FailureOrigins(RunParts parts) {
     private static final int NAMED_SESSIONS_MAX = 3;
     private static final String NO_FAULT = "no fault explains it, so RingSim or a plug-in has a bug";
 
+    /** The text of an {@link Origin}, and the fault that it names. */
+    private record Explanation(String text, Optional<Period> fault) {
+        Origin toOrigin() {
+            return new Origin(
+                    text,
+                    fault.map(period ->
+                            new InjectedStep(period.kind(), period.startedAt(), period.step(), period.isEndless())));
+        }
+    }
+
     /** Returns the origin of an operation's failure, or empty if the node's observation says it all. */
     Optional<Origin> ofFailure(TrackedOperation operation) {
+        return explanationOf(operation).map(Explanation::toOrigin);
+    }
+
+    private Optional<Explanation> explanationOf(TrackedOperation operation) {
         return operation
                 .outcome()
                 .flatMap(FailedOperation::failureOf)
@@ -49,16 +63,9 @@ record FailureOrigins(RunParts parts) {
      * caused the failure, because no node knows that message.
      */
     String explain(TrackedOperation operation, String reason) {
-        var steps = parts.log.faults().all().stream()
-                .filter(Period::concernsMessage)
-                .map(Period::step)
-                .toList();
-        if (steps.isEmpty()) {
-            return reason;
-        }
-        return ofFailure(operation)
-                .filter(origin -> origin.fault().stream().anyMatch(fault -> steps.contains(fault.label())))
-                .map(origin -> origin.text() + ". " + reason)
+        return explanationOf(operation)
+                .filter(explanation -> explanation.fault().stream().anyMatch(Period::concernsMessage))
+                .map(explanation -> explanation.text() + ". " + reason)
                 .orElse(reason);
     }
 
@@ -80,7 +87,7 @@ record FailureOrigins(RunParts parts) {
                 .min(Comparator.comparing(end -> end.endedAt().orElseGet(parts.ring::now)));
     }
 
-    private Optional<Origin> ofOperation(TrackedOperation operation, Failure failure) {
+    private Optional<Explanation> ofOperation(TrackedOperation operation, Failure failure) {
         var atFault = operation.wasInterrupted() ? List.<NodeId>of() : failure.nodes();
         var nodes = Stream.concat(atFault.stream(), Stream.of(operation.node()))
                 .filter(node -> !operation.deadNode().equals(Optional.of(node)) || operation.wasInterrupted())
@@ -96,29 +103,29 @@ record FailureOrigins(RunParts parts) {
                 Optional.empty());
         return search.findIn(parts.log.faults()).map(fault -> {
             boolean isObvious = fault.impact() == Impact.STOPPED && failure.cause() == Cause.NODE_DOWN;
-            return originOf(search, fault, isObvious ? "" : FailedOperation.describe(failure));
+            return blame(search, fault, isObvious ? "" : FailedOperation.describe(failure));
         });
     }
 
-    private Optional<Origin> ofSession(End end, Failure failure) {
+    private Optional<Explanation> ofSession(End end, Failure failure) {
         var id = end.record().id();
         var facts = parts.streams.failureOf(id, end.openedAt(), end.endedAt().orElseGet(parts.ring::now));
         var byPolicy = policyFailureOf(id).or(() -> policyFailureOf(id.ofPeer()));
         if (byPolicy.isPresent() && failure.cause() != Cause.CORRUPT_TRANSFER) {
-            return Optional.of(new Origin(byPolicy.get(), Optional.empty()));
+            return Optional.of(new Explanation(byPolicy.get(), Optional.empty()));
         }
         var observation =
                 byPolicy.or(() -> observationOf(end.record())).orElseGet(() -> FailedOperation.describe(failure));
         if (!parts.streamChecks().explains(facts)) {
             var evidence = parts.streamChecks().describeExcessRejections(facts).orElse(observation);
-            return Optional.of(new Origin(NO_FAULT + ": " + evidence, Optional.empty()));
+            return Optional.of(new Explanation(NO_FAULT + ": " + evidence, Optional.empty()));
         }
         var from = facts.lostConnection()
                 .map(StreamHistory.LostConnection::lastWorkedAt)
                 .filter(at -> at.compareTo(facts.openedAt()) < 0)
                 .orElse(facts.openedAt());
         var search = searchOf(failure.cause(), id, from, facts.failedAt());
-        return search.findIn(parts.log.faults()).map(fault -> originOf(search, fault, observation));
+        return search.findIn(parts.log.faults()).map(fault -> blame(search, fault, observation));
     }
 
     private Optional<String> policyFailureOf(SessionRecord.Id id) {
@@ -134,10 +141,9 @@ record FailureOrigins(RunParts parts) {
         return new FaultSearch(cause, ends, ends, from, until, Optional.of(id.plan()));
     }
 
-    private static Origin originOf(FaultSearch search, Period fault, String observation) {
-        return new Origin(
-                search.describe(fault) + (observation.isEmpty() ? "" : "; " + observation),
-                Optional.of(new InjectedStep(fault.kind(), fault.startedAt(), fault.step(), fault.isEndless())));
+    private static Explanation blame(FaultSearch search, Period fault, String observation) {
+        return new Explanation(
+                search.describe(fault) + (observation.isEmpty() ? "" : "; " + observation), Optional.of(fault));
     }
 
     /** Returns what an end of a failed session has seen, or empty if the cause and its nodes say that. */
@@ -193,7 +199,7 @@ record FailureOrigins(RunParts parts) {
         if (open.isEmpty()) {
             var step = operation.step().isEmpty() ? "it has reached no step" : operation.step();
             var stalled = new Failure(Cause.STALLED, List.of(), step);
-            return ofOperation(operation, stalled).map(Origin::text).orElse(step);
+            return ofOperation(operation, stalled).map(Explanation::text).orElse(step);
         }
         var search =
                 searchOf(Cause.STALLED, open.get(0).record().id(), open.get(0).openedAt(), parts.ring.now());
