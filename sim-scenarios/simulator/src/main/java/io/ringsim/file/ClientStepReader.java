@@ -71,7 +71,13 @@ final class ClientStepReader {
         var table = readTable(step, symbols.rowTables());
         return node.isPresent() && key.isPresent() && table.isPresent()
                 ? Optional.of(new ClientStep.Send(
-                        name, node.get(), table.get(), key.get(), value, expected.isPresent(), level))
+                        ClientStep.Send.Kind.named(name),
+                        node.get(),
+                        table.get(),
+                        key.get(),
+                        value,
+                        expected.isPresent(),
+                        level))
                 : Optional.empty();
     }
 

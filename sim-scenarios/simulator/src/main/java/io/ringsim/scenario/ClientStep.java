@@ -7,6 +7,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.YamlText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** A step that changes neither the topology nor the health of the ring: a request, a move of clients, or a wait. */
@@ -69,12 +70,11 @@ public sealed interface ClientStep extends Step.Action {
     /**
      * Reads, writes or deletes the value of a key in a declared table.
      *
-     * @param name {@code read}, {@code write} or {@code delete}
      * @param value the text to write, or the text that a read expects
      * @param isChecked whether a read must return {@code value}, or no row if that is empty
      */
     record Send(
-            String name,
+            Kind kind,
             NodeId node,
             TableId table,
             String key,
@@ -85,16 +85,33 @@ public sealed interface ClientStep extends Step.Action {
         /** The clustering key of the row that these steps use. Workloads neither write nor read this row. */
         public static final Bytes ROW = Bytes.utf8("step");
 
+        /** What the step does with its key. */
+        public enum Kind {
+            READ,
+            WRITE,
+            DELETE;
+
+            /** Returns the kind with the {@linkplain Send#name name} of a step. */
+            public static Kind named(String name) {
+                return valueOf(name.toUpperCase(Locale.ROOT));
+            }
+        }
+
+        @Override
+        public String name() {
+            return kind.name().toLowerCase(Locale.ROOT);
+        }
+
         @Override
         public Cql toCql() {
             var target = '"' + table.keyspace() + "\".\"" + table.table() + '"';
             var where = " WHERE key = 0x" + Bytes.utf8(key).toHex() + " AND column1 = 0x" + ROW.toHex();
-            var statement = switch (name) {
-                case "read" -> "SELECT blobAsText(value) FROM " + target;
-                case "write" ->
+            var statement = switch (kind) {
+                case READ -> "SELECT blobAsText(value) FROM " + target;
+                case WRITE ->
                     "UPDATE " + target + " SET value = 0x"
                             + Bytes.utf8(value.orElseThrow()).toHex();
-                default -> "DELETE FROM " + target;
+                case DELETE -> "DELETE FROM " + target;
             };
             var rows = value.map(text -> "[[" + YamlText.quote(text) + "]]").orElse("[]");
             var expected =
@@ -115,7 +132,7 @@ public sealed interface ClientStep extends Step.Action {
 
         /** Returns a text such as {@code write alice = 1 at QUORUM}. */
         public String text() {
-            return name + " " + key
+            return name() + " " + key
                     + value.filter(any -> !isChecked).map(text -> " = " + text).orElse("") + " at " + level;
         }
     }

@@ -9,6 +9,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.ClientStep.Send.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ public final class StepTrace implements NetworkObserver {
     private record Transit(Exchange exchange, String kind) {}
 
     /** The request of a step, and the messages that it has caused. */
-    private record Entry(RunEvent.RequestSent sent, Key key, Map<Transit, Hop> hops) {
+    private record Entry(RunEvent.RequestSent sent, Kind kind, Key key, Map<Transit, Hop> hops) {
         boolean hasSent(String verb, NodeId to) {
             return hops.values().stream()
                     .anyMatch(hop -> hop.to().equals(to) && hop.verb().equals(verb));
@@ -74,8 +75,8 @@ public final class StepTrace implements NetworkObserver {
 
     public void onEvent(RunEvent event) {
         if (event instanceof RunEvent.RequestSent sent) {
-            entries.add(new Entry(
-                    sent, Key.of(ring.design().partitioner(), Bytes.utf8(sent.key())), new LinkedHashMap<>()));
+            var key = Key.of(ring.design().partitioner(), Bytes.utf8(sent.key()));
+            entries.add(new Entry(sent, Kind.named(sent.action()), key, new LinkedHashMap<>()));
         } else if (event instanceof RunEvent.RequestEnded ended) {
             endsByRequest.put(ended.request(), ended);
         }
@@ -113,15 +114,11 @@ public final class StepTrace implements NetworkObserver {
                 .filter(entry -> Components.concerns(message, entry.key()))
                 .filter(entry -> !entry.hasSent(message.kind(), to))
                 .toList();
-        String action = message instanceof StorageMessage.Read ? "read" : "write";
-        return firstWithAction(candidates, action).or(() -> firstWithAction(candidates, "read"));
-    }
-
-    private static Optional<Entry> firstWithAction(List<Entry> candidates, String action) {
-        return candidates.stream()
-                .filter(entry ->
-                        entry.sent().action().replace("delete", "write").equals(action))
-                .findFirst();
+        var write =
+                candidates.stream().filter(entry -> entry.kind() != Kind.READ).findFirst();
+        var read =
+                candidates.stream().filter(entry -> entry.kind() == Kind.READ).findFirst();
+        return message instanceof StorageMessage.Read ? read : write.or(() -> read);
     }
 
     @Override
