@@ -63,6 +63,9 @@ record FailureOrigins(RunParts parts) {
      * caused the failure, because no node knows that message.
      */
     String explain(TrackedOperation operation, String reason) {
+        if (parts.log.faults().all().stream().noneMatch(Period::concernsMessage)) {
+            return reason;
+        }
         return explanationOf(operation)
                 .filter(explanation -> explanation.fault().stream().anyMatch(Period::concernsMessage))
                 .map(explanation -> explanation.text() + ". " + reason)
