@@ -156,7 +156,8 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
 
     @Override
     public void set(String key, String value) {
-        ring.control().inject("do: set, node: " + YamlText.quoteIfNeeded(id().value()) + ", " + key + ": " + value);
+        ring.control()
+                .changeSettings("do: set, node: " + YamlText.quoteIfNeeded(id().value()) + ", " + key + ": " + value);
     }
 
     @Override

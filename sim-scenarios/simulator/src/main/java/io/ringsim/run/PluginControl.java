@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.file.StepReader;
 import io.ringsim.plugin.Plugin;
 import io.ringsim.plugin.PluginWatchdog;
 import io.ringsim.runtime.Randomness;
@@ -8,19 +9,17 @@ import io.ringsim.scenario.Step;
 import io.ringsim.sim.FaultContext;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * Executes the calls that a plug-in makes on the ring. The checks must know of every change of the ring, so injected
  * faults are recorded by the {@link FaultInjector}, and all other changes are rejected.
  */
 record PluginControl(RunParts parts, Caller caller) implements RingControl, FaultContext {
-    private static final Pattern SET_STEP = Pattern.compile("(?s)\\{((?:.*,)?\\s*do:\\s*set\\s*(?:,.*)?)}");
-
     enum Caller {
         /** A fault plug-in, which may inject faults. */
         FAULT,
@@ -42,17 +41,23 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
 
     @Override
     public void inject(Duration delay, String step) {
-        var setStep = SET_STEP.matcher(step.strip());
-        if (setStep.matches()) {
-            injector().schedule(delay, step, settingChange(setStep.group(1)));
+        if (StepReader.isSettingChange(step)) {
+            changeSettings(delay, step);
         } else {
             injector().inject(delay, step);
         }
     }
 
-    /** Validates the keys of a step {@code do: set}, and returns the task that runs it. */
-    private Runnable settingChange(String keys) {
-        var actions = parts.parseActions(keys);
+    @Override
+    public void changeSettings(String keys) {
+        changeSettings(Duration.ZERO, "{ " + keys + " }");
+    }
+
+    private void changeSettings(Duration delay, String step) {
+        injector().schedule(delay, step, taskOf(parts.parseStep(step)));
+    }
+
+    private Runnable taskOf(List<Step.Action> actions) {
         return () -> actions.forEach(action -> parts.dispatcher.start(new Step(new Step.At(parts.ring.now()), action)));
     }
 
@@ -63,12 +68,7 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
 
     @Override
     public Consumer<Duration> inject(String keys) {
-        var step = "{ " + keys + " }";
-        if (SET_STEP.matcher(step).matches()) {
-            inject(Duration.ZERO, step);
-            return delay -> {};
-        }
-        return inject(injector().parse(step));
+        return inject(injector().parse("{ " + keys + " }"));
     }
 
     @Override

@@ -41,6 +41,9 @@ sealed interface RingControl permits ScriptedRun, PluginControl {
     /** Injects the faults of a step, given as the keys of a timeline entry without {@code at}. */
     Consumer<Duration> inject(String keys);
 
+    /** Runs a step {@code do: set}, given as the keys of a timeline entry without {@code at}. */
+    void changeSettings(String keys);
+
     /** Returns the injector, for a fault that no step of a timeline can express. */
     FaultInjector injector();
 

@@ -300,10 +300,15 @@ final class RunParts {
 
     /** Returns the actions of a step, given as the keys of a timeline entry without {@code at}. */
     List<Step.Action> parseActions(String keys) {
+        return parseStep("{ " + keys + " }");
+    }
+
+    /** Like {@link #parseActions}, for a whole YAML mapping. */
+    List<Step.Action> parseStep(String step) {
         var nodes = ring.nodes().stream()
                 .map(node -> new RingSpec.Node(
                         node.id(), node.location(), node.tokens().size(), node.tokens()))
                 .toList();
-        return StepReader.read(keys, scenario(), nodes);
+        return StepReader.read(step, scenario(), nodes);
     }
 }

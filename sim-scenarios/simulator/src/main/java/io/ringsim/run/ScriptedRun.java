@@ -211,6 +211,11 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         return execute(parts.parseActions(keys));
     }
 
+    @Override
+    public void changeSettings(String keys) {
+        execute(parts.parseActions(keys));
+    }
+
     /** Adds the actions to the timeline, and executes them now. Returns the action that ends their faults after a delay. */
     Consumer<Duration> execute(List<Step.Action> actions) {
         advanceToStepTime();
