@@ -3,6 +3,8 @@ package io.ringsim.cql.statement;
 import com.datastax.oss.protocol.internal.response.error.ReadFailure;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.type.CqlType;
+import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Key;
@@ -25,6 +27,8 @@ final class TombstoneCount {
     private static final int WARN_THRESHOLD = 1_000;
     private static final int READ_TOO_MANY_TOMBSTONES = 1;
     private static final int MAX_QUERY_LENGTH = 512;
+    private static final List<CqlType> QUOTED_TYPES = List.of(
+            SimpleType.TEXT, SimpleType.ASCII, SimpleType.INET, SimpleType.DATE, SimpleType.TIME, SimpleType.TIMESTAMP);
 
     /** The internal page size of an aggregate for a client that does not page. */
     private static final int DEFAULT_PAGE_SIZE = 10_000;
@@ -140,9 +144,7 @@ final class TombstoneCount {
 
     private static String formatLiteral(Column column, Bytes value) {
         var text = KeyTokens.formatValue(column, value);
-        return column.type().toString().matches("text|ascii|inet|date|time|timestamp")
-                ? "'" + text.replace("'", "''") + "'"
-                : text;
+        return QUOTED_TYPES.contains(column.type()) ? "'" + text.replace("'", "''") + "'" : text;
     }
 
     /** Returns the read failure. It names only the first replica, because Cassandra's coordinator gives up there. */
