@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.Behavior;
@@ -19,7 +20,12 @@ import io.ringsim.check.exemption.Rule;
 import io.ringsim.network.WireMessage;
 import io.ringsim.probe.Probe;
 import io.ringsim.verdict.Violation;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.InvokeDynamicEntry;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -337,7 +343,6 @@ class ArchitectureTest {
         operation: RangeStreamer$Prepared RangeStreamer$Progress
         run: Node$Diverged Node$Streamed Node$StreamedForPeer
         run: ClientCommand$Read ClientCommand$ReadRange ClientCommand$Traced ClientCommand$StoreTrace ClientCommand$GetTraces
-        streaming: RangeStreamer$Finished
         """;
 
     /**
@@ -345,12 +350,14 @@ class ArchitectureTest {
      * messages of its protocol. Otherwise the message would be ignored silently.
      */
     @Test
-    void everyHandlerOfAProtocolNamesEachOfItsMessages() {
+    void everyHandlerOfAProtocolNamesEachOfItsMessages() throws IOException {
         var named = new TreeMap<String, Set<String>>();
+        var cases = new TreeMap<String, Set<String>>();
         for (var ours : OURS) {
             // The steps of an operation's actor span several packages. The services are separate actors.
             var handler = ours.getPackageName().replaceFirst("(?<=\\.operation)\\.(?!service).*", "");
             named.computeIfAbsent(handler, any -> new TreeSet<>()).addAll(named(ours));
+            cases.computeIfAbsent(handler, _ -> new TreeSet<>()).addAll(casesOf(ours));
         }
         var unhandled = new TreeSet<String>();
         for (var protocol : OURS) {
@@ -358,7 +365,7 @@ class ArchitectureTest {
                 named.forEach((handler, names) -> {
                     if (isOfActorIn(handler, protocol)
                             || (!OBSERVERS.matcher(handler).matches() && isDistinguished(protocol.reflect(), names))) {
-                        unnamed(protocol.reflect(), names)
+                        unnamed(protocol.reflect(), names, requireNonNull(cases.get(handler)))
                                 .forEach(message -> unhandled.add(handler + " " + message.getName()));
                     }
                 });
@@ -410,16 +417,33 @@ class ArchitectureTest {
         return named;
     }
 
+    /** Returns the types in the cases of a class's pattern switches, which ArchUnit does not see. */
+    private static List<String> casesOf(JavaClass handler) throws IOException {
+        try (var bytes = handler.getSource().orElseThrow().getUri().toURL().openStream()) {
+            var cases = new ArrayList<String>();
+            for (var entry : ClassFile.of().parse(bytes.readAllBytes()).constantPool()) {
+                if (entry instanceof InvokeDynamicEntry call && call.name().equalsString("typeSwitch")) {
+                    for (var label : call.bootstrap().arguments()) {
+                        if (label instanceof ClassEntry type) {
+                            cases.add(type.asInternalName().replace('/', '.'));
+                        }
+                    }
+                }
+            }
+            return cases;
+        }
+    }
+
     /**
      * Returns the unhandled messages. Skips non-sealed interfaces, whose implementations are checked in their own
      * packages.
      */
-    private static Stream<Class<?>> unnamed(Class<?> protocol, Set<String> named) {
+    private static Stream<Class<?>> unnamed(Class<?> protocol, Set<String> named, Set<String> cases) {
         return Stream.of(protocol.getPermittedSubclasses())
-                .filter(message -> !named.contains(message.getName()))
+                .filter(message -> !named.contains(message.getName()) && !cases.contains(message.getName()))
                 .filter(message -> message.isSealed() || !message.isInterface())
                 .flatMap(message ->
-                        message.isSealed() && !message.isEnum() ? unnamed(message, named) : Stream.of(message));
+                        message.isSealed() && !message.isEnum() ? unnamed(message, named, cases) : Stream.of(message));
     }
 
     @Test
