@@ -15,7 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StepReaderTest {
     private static List<Step.Action> read(String step) {
-        var source = Source.of("s.yaml", "ringsim: 1\nring: { datacenters: { dc1: { nodes: 3 } } }\n");
+        var source = Source.of("s.yaml", """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3 } } }
+                keyspaces: { ks: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 1 } } } }
+                """);
         var scenario = ScenarioReader.read(source, Path.of("."), List.of(), new Problems());
         return StepReader.read(
                 step, scenario, scenario.ring().datacenters().getFirst().nodes());
