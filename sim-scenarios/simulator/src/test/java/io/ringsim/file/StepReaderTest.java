@@ -18,7 +18,7 @@ class StepReaderTest {
         var source = Source.of("s.yaml", """
                 ringsim: 1
                 ring: { datacenters: { dc1: { nodes: 3 } } }
-                keyspaces: { ks: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 1 } } } }
+                keyspaces: { ks: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 1, row: 1KiB } } } }
                 """);
         var scenario = ScenarioReader.read(source, Path.of("."), List.of(), new Problems());
         return StepReader.read(
