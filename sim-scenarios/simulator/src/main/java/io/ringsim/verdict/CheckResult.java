@@ -1,13 +1,11 @@
 package io.ringsim.verdict;
 
-import io.ringsim.check.CheckTally;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What a check examined and found. The {@link #status} is derived from the components, so a check that examined
  * nothing cannot pass.
- * Use {@link CheckTally} to build a result piece by piece.
  *
  * @param examined the number of things that the check judged, in the {@link Check#unit} of the check
  * @param tolerated the anomalies that the check found and an exemption covers
