@@ -7,6 +7,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.history.SessionLog;
 import io.ringsim.host.LiveRing;
+import io.ringsim.host.LiveRing.Line;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Request;
@@ -17,10 +18,8 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +52,7 @@ final class ObservedRingHistory {
     private RunRecord record = new RunRecord();
     private NodeLog nodeLog = new NodeLog(this::write, List.of());
     /** The nodes of the latest snapshot. */
-    private Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
+    private Map<NodeId, Line> nodes = new LinkedHashMap<>();
 
     private Duration startTime = Duration.ZERO;
 
@@ -112,8 +111,8 @@ final class ObservedRingHistory {
 
     /** Starts or restarts the history if necessary, and records the changes since the previous snapshot. */
     void onSnapshot(Duration now, LiveRing ring) {
-        var currentNodes = new LinkedHashMap<NodeId, NodeRun>();
-        ring.lines().forEach(line -> currentNodes.put(line.node(), toNodeRun(line)));
+        var currentNodes = new LinkedHashMap<NodeId, Line>();
+        ring.lines().forEach(line -> currentNodes.put(line.node(), line));
         if (currentNodes.isEmpty()) {
             return;
         }
@@ -127,7 +126,7 @@ final class ObservedRingHistory {
         ring.from().ifPresent(state -> nodeLog.onView(elapsed, state));
     }
 
-    private void recordSnapshot(Duration elapsed, Map<NodeId, NodeRun> currentNodes) {
+    private void recordSnapshot(Duration elapsed, Map<NodeId, Line> currentNodes) {
         currentNodes.forEach((id, node) -> recordChanges(elapsed, Optional.ofNullable(nodes.get(id)), node));
         for (var previous : nodes.values()) {
             if (!currentNodes.containsKey(previous.node())) {
@@ -137,14 +136,14 @@ final class ObservedRingHistory {
         nodes = currentNodes;
         var ownership = new TreeMap<NodeId, Double>();
         for (var node : currentNodes.values()) {
-            nodeLog.onLoad(elapsed, node.node(), node.load());
+            nodeLog.onLoad(elapsed, node.node(), node.endpoint().load());
             ownership.put(node.node(), node.owns());
         }
         nodeLog.onOwnership(elapsed, ownership);
         record.onStreams(elapsed, sessions.activeStreams());
     }
 
-    private void recordDeparture(Duration elapsed, NodeRun departed) {
+    private void recordDeparture(Duration elapsed, Line departed) {
         write(new RunEvent.StateChanged(elapsed, departed.node(), Mode.DECOMMISSIONED));
         if (!departed.up()) {
             recordUp(elapsed, departed.node()); // ends the downtime, which the page would otherwise show forever
@@ -152,15 +151,15 @@ final class ObservedRingHistory {
     }
 
     /** Discards the history, and starts a new one whose initial ring consists of the given nodes. */
-    private void restart(Duration now, Map<NodeId, NodeRun> currentNodes) {
+    private void restart(Duration now, Map<NodeId, Line> currentNodes) {
         startTime = now;
         eventCount = 0;
         nodesWithOperation.clear();
         sessions = newSessionLog();
         record = new RunRecord();
-        record.onStart(List.copyOf(currentNodes.values()));
-        nodeLog = new NodeLog(this::write, List.copyOf(currentNodes.values()));
-        nodes = new LinkedHashMap<>(currentNodes);
+        nodes = currentNodes;
+        record.onStart(nodeRuns());
+        nodeLog = new NodeLog(this::write, nodeRuns());
         for (var node : currentNodes.values()) {
             if (!node.up()) {
                 recordDown(Duration.ZERO, node.node());
@@ -168,13 +167,17 @@ final class ObservedRingHistory {
         }
     }
 
-    private static NodeRun toNodeRun(LiveRing.Line line) {
+    private List<NodeRun> nodeRuns() {
+        return nodes.values().stream().map(ObservedRingHistory::toNodeRun).toList();
+    }
+
+    private static NodeRun toNodeRun(Line line) {
         var endpoint = line.endpoint();
         return new NodeRun(
                 line.node(),
                 endpoint.location(),
                 endpoint.tokens(),
-                line.state().toUpperCase(Locale.ROOT),
+                line.mode().name(),
                 line.up(),
                 endpoint.load(),
                 /* bytesIn= */ 0,
@@ -182,15 +185,13 @@ final class ObservedRingHistory {
                 line.owns());
     }
 
-    private void recordChanges(Duration elapsed, Optional<NodeRun> previousNode, NodeRun node) {
-        boolean isNewState =
-                previousNode.isEmpty() || !previousNode.get().state().equals(node.state());
-        if (isNewState) {
-            var tokens = node.tokens().stream().map(Object::toString).toList();
+    private void recordChanges(Duration elapsed, Optional<Line> previousNode, Line node) {
+        if (previousNode.isEmpty() || previousNode.get().mode() != node.mode()) {
+            var tokens = node.endpoint().tokens().stream().map(Object::toString).toList();
             write(new RunEvent.StateChanged(
-                    elapsed, node.node(), Mode.valueOf(node.state()), tokens, /* datacenter= */ "", /* rack= */ ""));
+                    elapsed, node.node(), node.mode(), tokens, /* datacenter= */ "", /* rack= */ ""));
         }
-        boolean wasUp = previousNode.map(NodeRun::up).orElse(true);
+        boolean wasUp = previousNode.map(Line::up).orElse(true);
         if (wasUp && !node.up()) {
             recordDown(elapsed, node.node());
         } else if (!wasUp && node.up()) {
@@ -219,8 +220,7 @@ final class ObservedRingHistory {
 
     /** Returns the current ring and the recorded history. */
     LiveSnapshot snapshot() {
-        var run = RunResult.undecided(
-                title, /* seed= */ 0, /* reason= */ "", duration(), new ArrayList<>(nodes.values()));
+        var run = RunResult.undecided(title, /* seed= */ 0, /* reason= */ "", duration(), nodeRuns());
         return new LiveSnapshot(record.snapshot(run), Optional.empty());
     }
 }

@@ -56,7 +56,7 @@ public enum StatusPage {
                     .map(line -> new Row(
                             line.node(),
                             line.up() ? "Up" : "Down",
-                            line.state(),
+                            line.stateText(),
                             line.endpoint().location().datacenter(),
                             line.endpoint().location().rack(),
                             line.endpoint().load(),
@@ -82,7 +82,7 @@ public enum StatusPage {
                         owner.node(),
                         owner.endpoint().location().rack(),
                         owner.up() ? "Up" : "Down",
-                        owner.state(),
+                        owner.stateText(),
                         Amounts.bytes(owner.endpoint().load()),
                         ownedToken.token()));
             }
@@ -98,7 +98,7 @@ public enum StatusPage {
                             ownedToken.token(),
                             ownedToken.line().node(),
                             ownedToken.line().up() ? "Up" : "Down",
-                            ownedToken.line().state()));
+                            ownedToken.line().stateText()));
             return Json.pretty(
                     new Page("ringsim/live-ring/1", ring.partitioner().name(), rows.toList()));
         }

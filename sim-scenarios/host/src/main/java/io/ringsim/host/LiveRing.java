@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import io.ringsim.gossip.GossipState;
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
@@ -14,6 +15,7 @@ import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.apiguardian.api.API;
@@ -40,13 +42,18 @@ public record LiveRing(
     /**
      * One row of {@code nodetool status}.
      *
-     * @param state Normal, Leaving, Joining or Moving
+     * @param mode {@code NORMAL}, {@code LEAVING}, {@code JOINING} or {@code MOVING}
      * @param owns the node's share of the ring, from 0 to 1
      */
-    public record Line(Endpoint endpoint, boolean up, String state, double owns) {
+    public record Line(Endpoint endpoint, boolean up, Mode mode, double owns) {
         /** Returns the two-letter status: U or D, followed by N, L, J or M. */
         public String code() {
-            return (up ? "U" : "D") + state.charAt(0);
+            return (up ? "U" : "D") + mode.name().charAt(0);
+        }
+
+        /** Returns the text of the State column, such as {@code Normal}. */
+        public String stateText() {
+            return mode.name().charAt(0) + mode.name().substring(1).toLowerCase(Locale.ROOT);
         }
 
         public NodeId node() {
@@ -87,7 +94,7 @@ public record LiveRing(
                 lines.add(new Line(
                         endpoint,
                         endpoint.status().canBeMarkedUp() && isUp(endpoint.node()),
-                        stateName(endpoint.status()),
+                        modeOf(endpoint.status()),
                         ownership.getOrDefault(endpoint.node(), 0.0)));
             }
         }
@@ -149,12 +156,12 @@ public record LiveRing(
                 .orElseGet(() -> !host.metrics().down().contains(node));
     }
 
-    private static String stateName(Status status) {
+    private static Mode modeOf(Status status) {
         return switch (status) {
-            case BOOT, BOOT_REPLACE -> "Joining";
-            case LEAVING, LEFT, REMOVING, REMOVED -> "Leaving";
-            case MOVING -> "Moving";
-            case NORMAL, SHUTDOWN, HIBERNATE -> "Normal";
+            case BOOT, BOOT_REPLACE -> Mode.JOINING;
+            case LEAVING, LEFT, REMOVING, REMOVED -> Mode.LEAVING;
+            case MOVING -> Mode.MOVING;
+            case NORMAL, SHUTDOWN, HIBERNATE -> Mode.NORMAL;
         };
     }
 }
