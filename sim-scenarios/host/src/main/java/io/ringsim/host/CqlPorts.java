@@ -5,7 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.gossip.cluster.ClusterLayer;
-import io.ringsim.host.HostActor.ListenerChanged;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.cql.CqlListener;
 import io.ringsim.host.cql.CqlListeners;
@@ -25,6 +24,8 @@ import java.util.TreeMap;
  * configured without CQL ports, no port is ever opened. Runs on the {@link HostActor}.
  */
 final class CqlPorts {
+    record ListenerChanged(CqlListener.ListenerState listener) implements Command {}
+
     private final HostSettings settings;
     private final HostedNodes nodes;
     private final HostWiring wiring;

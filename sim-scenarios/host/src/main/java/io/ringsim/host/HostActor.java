@@ -14,7 +14,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
-import io.ringsim.host.NodeOperations.Trigger;
 import io.ringsim.host.RingHost.AwaitNode;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
@@ -76,10 +75,13 @@ import org.slf4j.LoggerFactory;
  * <p>All nodes start at once. Founding nodes and previous members take their place in the ring, and new nodes join.
  *
  * <p>This actor tracks the {@link Phase} of the host, and publishes the state of the nodes. It delegates the rest to
- * {@link NodeLauncher}, {@link NodeJoins}, {@link NodeOperations} and {@link CqlPorts}, whose messages are declared
- * here because this actor receives them.
+ * {@link NodeLauncher}, {@link NodeJoins}, {@link NodeOperations} and {@link CqlPorts}.
  */
 final class HostActor extends AbstractBehavior<Command> {
+    /**
+     * A message that is sent to the host without an adapter. Trace hashes and simulated delays depend on the class name of
+     * such a message, so renaming or moving one changes what a seed does.
+     */
     sealed interface Internal extends Command {}
 
     private enum StartFormation implements Internal {
@@ -104,16 +106,6 @@ final class HostActor extends AbstractBehavior<Command> {
     record CancelRepair(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
 
     private record DirectoriesChecked(Optional<String> refusal) implements Internal, DeadLetterSuppression {}
-
-    record NodeEvent(Node.Event event) implements Internal {}
-
-    record NodeStateChanged(Node.State state) implements Internal {}
-
-    record JoinAttempted(HostJoin.JoinResult result) implements Internal {}
-
-    record ListenerChanged(CqlListener.ListenerState listener) implements Internal {}
-
-    record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
 
     record CancellationEnded(CancelJoin command, Operation.Outcome outcome) implements Internal {}
 
@@ -256,10 +248,10 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessageEquals(StartFormation.INSTANCE, this::onStartFormation)
                 .onMessage(Init.class, this::onInit)
                 .onMessage(DirectoriesChecked.class, checked -> onDirectoriesChecked(checked.refusal()))
-                .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
-                .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.result()))
-                .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
-                .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
+                .onMessage(NodeLauncher.NodeStateChanged.class, changed -> onNodeState(changed.state()))
+                .onMessage(NodeJoins.JoinAttempted.class, attempt -> onJoinAttempted(attempt.result()))
+                .onMessage(CqlPorts.ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
+                .onMessage(NodeLauncher.NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(FindNode.class, this::onFindNode)
                 .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
@@ -271,13 +263,14 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(ResumeJoin.class, this::onResumeJoin)
                 .onMessage(Run.class, this::onRun)
                 .onMessage(Operate.class, this::onOperate)
+                .onMessage(ScheduledRepair.class, handledBy(repair -> operations.runScheduled(repair.operate())))
                 .onMessage(
-                        ScheduledRepair.class, handledBy(repair -> operations.run(repair.operate(), Trigger.SCHEDULE)))
-                .onMessage(CancelRepair.class, handledBy(operations::cancelRepair))
+                        CancelRepair.class,
+                        handledBy(cancel -> operations.cancelRepair(cancel.node(), cancel.replyTo())))
                 .onMessage(ForceRemoval.class, handledBy(operations::forceRemoval))
                 .onMessage(RingHost.SetThrottles.class, handledBy(operations::setThrottles))
                 .onMessage(Leave.class, this::onLeave)
-                .onMessage(LeaveEnded.class, handledBy(operations::onLeaveEnded))
+                .onMessage(NodeOperations.LeaveEnded.class, handledBy(operations::onLeaveEnded))
                 .onMessage(Maintain.class, handledBy(operations::maintain))
                 .onMessage(RingHost.ListSnapshots.class, handledBy(operations::listSnapshots))
                 .onMessage(Watch.class, this::onWatch)
@@ -569,7 +562,7 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (nodes.canRetryAddition(node)) {
             nodes.setProblem(node, Optional.empty());
         }
-        operations.run(new Operate(request, replyTo), Trigger.CALLER);
+        operations.run(new Operate(request, replyTo));
         return this;
     }
 
@@ -637,7 +630,7 @@ final class HostActor extends AbstractBehavior<Command> {
         if (command.request() instanceof JoinRequest request) {
             return runJoin(startup.withTokens(startup.withLocation(request, nodes.ringView())), command.replyTo());
         }
-        operations.run(command, Trigger.CALLER);
+        operations.run(command);
         return this;
     }
 

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.HostActor.CancellationEnded;
-import io.ringsim.host.HostActor.JoinAttempted;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.follow.Following;
@@ -24,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * ({@code cassandra.consistent.rangemovement}).
  */
 final class NodeJoins {
+    record JoinAttempted(HostJoin.JoinResult result) implements Command {}
+
     /** Valid node names, also used for actors and directories. The final digit avoids clashes with other child actors. */
     private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}\\d");
 

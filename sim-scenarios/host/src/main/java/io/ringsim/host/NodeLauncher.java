@@ -5,8 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.host.HostActor.Flushed;
-import io.ringsim.host.HostActor.NodeEvent;
-import io.ringsim.host.HostActor.NodeStateChanged;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.disk.DirectoryKeeper;
 import io.ringsim.host.disk.HostDisks;
@@ -27,6 +25,10 @@ import java.util.function.Function;
 
 /** Starts and stops the actors of a host's nodes. Runs on the {@link HostActor}, which watches these actors. */
 final class NodeLauncher {
+    record NodeEvent(Node.Event event) implements Command {}
+
+    record NodeStateChanged(Node.State state) implements Command {}
+
     private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(1);
 
     private final ActorContext<Command> context;

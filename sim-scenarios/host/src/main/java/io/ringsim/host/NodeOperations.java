@@ -4,8 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import io.ringsim.host.HostActor.CancelRepair;
-import io.ringsim.host.HostActor.LeaveEnded;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.ForceRemoval;
 import io.ringsim.host.RingHost.Leave;
@@ -26,14 +24,10 @@ import java.util.function.Function;
 
 /**
  * Passes admin operations to the nodes of a host and to their stores. The caller named in each command receives the
- * outcome or a refusal. Runs on the {@link HostActor}.
+ * outcome or a refusal. Runs on the host's actor.
  */
 final class NodeOperations {
-    /** The origin of an operation. A scheduled repair yields to the operations of callers. */
-    enum Trigger {
-        CALLER,
-        SCHEDULE
-    }
+    record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     private final ActorContext<Command> context;
     private final HostWiring wiring;
@@ -47,7 +41,16 @@ final class NodeOperations {
     }
 
     /** Passes an operation to the node that executes it, or refuses the operation. */
-    void run(Operate command, Trigger trigger) {
+    void run(Operate command) {
+        run(command, /* isScheduled= */ false);
+    }
+
+    /** Runs a scheduled repair, which yields to the operations of callers. */
+    void runScheduled(Operate command) {
+        run(command, /* isScheduled= */ true);
+    }
+
+    private void run(Operate command, boolean isScheduled) {
         var request = command.request();
         if (nodes.isCancelling(request.node())) {
             command.replyTo().tell(new Operation.Refused("the join of " + request.node() + " is being cancelled"));
@@ -62,25 +65,24 @@ final class NodeOperations {
                                     : nodes.unavailableReason(request.node())));
             return;
         }
-        context.spawnAnonymous(
-                operationRelay(executor.get(), command.replyTo(), replyTo -> toNodeCommand(request, trigger, replyTo)));
+        context.spawnAnonymous(operationRelay(
+                executor.get(), command.replyTo(), replyTo -> toNodeCommand(request, isScheduled, replyTo)));
     }
 
-    private static Node.Command toNodeCommand(Request request, Trigger trigger, ActorRef<Operation.Outcome> replyTo) {
+    private static Node.Command toNodeCommand(
+            Request request, boolean isScheduled, ActorRef<Operation.Outcome> replyTo) {
         var operate = new Node.Operate(request, replyTo);
-        return request instanceof Repair ? new Node.RunRepair(operate, trigger == Trigger.SCHEDULE) : operate;
+        return request instanceof Repair ? new Node.RunRepair(operate, isScheduled) : operate;
     }
 
-    void cancelRepair(CancelRepair command) {
-        var actor = nodes.actor(command.node());
+    void cancelRepair(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
+        var actor = nodes.actor(node);
         if (actor.isEmpty()) {
-            command.replyTo().tell(new Operation.Refused(nodes.unavailableReason(command.node())));
+            replyTo.tell(new Operation.Refused(nodes.unavailableReason(node)));
             return;
         }
         context.spawnAnonymous(operationRelay(
-                actor.get(),
-                command.replyTo(),
-                replyTo -> new Node.CancelRepair(/* isScheduledOnly= */ false, replyTo)));
+                actor.get(), replyTo, relay -> new Node.CancelRepair(/* isScheduledOnly= */ false, relay)));
     }
 
     /** Runs an operation on a node. The caller receives an outcome even if the node stops first. */

@@ -77,6 +77,11 @@ public final class RingHost {
                     Watch,
                     WatchSessions,
                     HostActor.Internal,
+                    NodeLauncher.NodeEvent,
+                    NodeLauncher.NodeStateChanged,
+                    NodeJoins.JoinAttempted,
+                    NodeOperations.LeaveEnded,
+                    CqlPorts.ListenerChanged,
                     HostSupervisor.Control {}
 
     /**
