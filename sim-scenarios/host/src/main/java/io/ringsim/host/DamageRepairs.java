@@ -80,11 +80,9 @@ final class DamageRepairs {
     }
 
     /** Logs what a repair could not restore, because no operator watches a scheduled one. */
-    void onProgress(Node.OperationProgressed progress) {
-        if (progress.request() instanceof Repair
-                && progress.event() instanceof Operation.Step step
-                && (step.isWarning() || !step.missing().isEmpty())) {
-            context.getLog().warn("the repair of {}: {}", progress.node(), step.text());
+    void onStep(NodeId node, Request request, Operation.Step step) {
+        if (request instanceof Repair && (step.isWarning() || !step.missing().isEmpty())) {
+            context.getLog().warn("the repair of {}: {}", node, step.text());
         }
     }
 }

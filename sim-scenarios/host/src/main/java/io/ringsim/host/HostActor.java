@@ -15,6 +15,7 @@ import akka.actor.typed.javadsl.Receive;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.RingHost.AwaitNode;
+import io.ringsim.host.RingHost.AwaitReady;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CrashNode;
@@ -25,14 +26,17 @@ import io.ringsim.host.RingHost.Found;
 import io.ringsim.host.RingHost.GetState;
 import io.ringsim.host.RingHost.Init;
 import io.ringsim.host.RingHost.Leave;
+import io.ringsim.host.RingHost.ListSnapshots;
 import io.ringsim.host.RingHost.Maintain;
 import io.ringsim.host.RingHost.Operate;
 import io.ringsim.host.RingHost.Phase;
 import io.ringsim.host.RingHost.ResumeJoin;
+import io.ringsim.host.RingHost.SetThrottles;
 import io.ringsim.host.RingHost.StartNode;
 import io.ringsim.host.RingHost.State;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.RingHost.Watch;
+import io.ringsim.host.RingHost.WatchSessions;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cql.CqlListener;
 import io.ringsim.host.disk.DirectoryKeeper;
@@ -244,52 +248,73 @@ final class HostActor extends AbstractBehavior<Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(FormationProgressed.class, wrapped -> onFormation(wrapped.progress()))
-                .onMessageEquals(StartFormation.INSTANCE, this::onStartFormation)
-                .onMessage(Init.class, this::onInit)
-                .onMessage(DirectoriesChecked.class, checked -> onDirectoriesChecked(checked.refusal()))
-                .onMessage(NodeLauncher.NodeStateChanged.class, changed -> onNodeState(changed.state()))
-                .onMessage(NodeJoins.JoinAttempted.class, attempt -> onJoinAttempted(attempt.result()))
-                .onMessage(CqlPorts.ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
-                .onMessage(NodeLauncher.NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
-                .onMessage(GetState.class, this::onGetState)
-                .onMessage(FindNode.class, this::onFindNode)
-                .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
-                .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), launcher::flushAndStop))
-                .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), launcher::crash))
-                .onMessage(StartNode.class, this::onStartNode)
-                .onMessage(CancelJoin.class, this::onCancelJoin)
-                .onMessage(CancellationEnded.class, handledBy(joins::onCancellationEnded))
-                .onMessage(ResumeJoin.class, this::onResumeJoin)
-                .onMessage(Run.class, this::onRun)
-                .onMessage(Operate.class, this::onOperate)
-                .onMessage(ScheduledRepair.class, handledBy(repair -> operations.runScheduled(repair.operate())))
-                .onMessage(
-                        CancelRepair.class,
-                        handledBy(cancel -> operations.cancelRepair(cancel.node(), cancel.replyTo())))
-                .onMessage(ForceRemoval.class, handledBy(operations::forceRemoval))
-                .onMessage(RingHost.SetThrottles.class, handledBy(operations::setThrottles))
-                .onMessage(Leave.class, this::onLeave)
-                .onMessage(NodeOperations.LeaveEnded.class, handledBy(operations::onLeaveEnded))
-                .onMessage(Maintain.class, handledBy(operations::maintain))
-                .onMessage(RingHost.ListSnapshots.class, handledBy(operations::listSnapshots))
-                .onMessage(Watch.class, this::onWatch)
-                .onMessage(RingHost.WatchSessions.class, this::onWatchSessions)
-                .onMessage(Drain.class, this::onDrain)
-                .onMessage(Flushed.class, handledBy(launcher::onFlushed))
-                .onMessage(HandOver.class, handOver -> onHandOver(handOver.request()))
+                .onMessage(Command.class, this::onCommand)
                 .onSignal(ChildFailed.class, this::onFailed)
                 .onSignal(Terminated.class, this::onTerminated)
                 .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
     }
 
-    /** Adapts a handler without a result to the receive builder. */
-    private <M> akka.japi.function.Function<M, Behavior<Command>> handledBy(Consumer<M> handler) {
-        return message -> {
-            handler.accept(message);
-            return this;
-        };
+    private Behavior<Command> onCommand(Command command) throws IOException {
+        switch (command) {
+            // The phase of the host.
+            case StartFormation _ -> onStartFormation();
+            case FormationProgressed(var progress) -> onFormation(progress);
+            case Init init -> onInit(init);
+            case DirectoriesChecked(var refusal) -> onDirectoriesChecked(refusal);
+            case HandOver(var request) -> onHandOver(request);
+            case Drain drain -> onDrain(drain);
+
+            // The state of the nodes.
+            case NodeLauncher.NodeStateChanged(var state) -> onNodeState(state);
+            case NodeLauncher.NodeEvent(var event) -> onNodeEvent(event);
+            case NodeJoins.JoinAttempted(var result) -> onJoinAttempted(result);
+            case CqlPorts.ListenerChanged(var listener) -> onListenerChanged(listener);
+            case GetState get -> onGetState(get);
+            case FindNode find -> onFindNode(find);
+            case AwaitNode(var node, var replyTo) -> awaitStart(node, replyTo);
+            case Watch watch -> onWatch(watch);
+            case WatchSessions watch -> onWatchSessions(watch);
+
+            // Starts, stops and joins.
+            case StartNode start -> ifRunning(start.replyTo(), () -> onStartNode(start));
+            case StopNode stop ->
+                ifRunning(stop.replyTo(), () -> onStopNode(stop.node(), stop.replyTo(), launcher::flushAndStop));
+            case CrashNode crash ->
+                ifRunning(crash.replyTo(), () -> onStopNode(crash.node(), crash.replyTo(), launcher::crash));
+            case Flushed flushed -> launcher.onFlushed(flushed);
+            case Operate(JoinRequest request, var replyTo) -> onJoin(request, replyTo);
+            case ResumeJoin resume -> ifRunning(resume.replyTo(), () -> onResumeJoin(resume));
+            case CancelJoin cancel -> ifRunning(cancel.replyTo(), () -> joins.cancel(cancel));
+            case CancellationEnded ended -> joins.onCancellationEnded(ended);
+
+            // Other operations.
+            case Run run -> onRun(run);
+            case Operate operate -> operations.run(operate);
+            case ScheduledRepair(var operate) -> operations.runScheduled(operate);
+            case CancelRepair(var node, var replyTo) -> operations.cancelRepair(node, replyTo);
+            case ForceRemoval force -> operations.forceRemoval(force);
+            case SetThrottles set -> operations.setThrottles(set);
+            case Leave leave -> ifRunning(leave.replyTo(), () -> operations.leave(leave));
+            case NodeOperations.LeaveEnded ended -> operations.onLeaveEnded(ended);
+            case Maintain maintain -> operations.maintain(maintain);
+            case ListSnapshots list -> operations.listSnapshots(list);
+
+            // Only a supervisor handles these.
+            case AwaitReady _, HostSupervisor.Control _ -> {
+                return Behaviors.unhandled();
+            }
+        }
+        return this;
+    }
+
+    /** Runs the action if the host is running. Otherwise refuses the caller. */
+    private void ifRunning(ActorRef<? super Operation.Outcome> replyTo, Runnable action) {
+        if (phase == Phase.RUNNING) {
+            action.run();
+        } else {
+            refuse(replyTo, "this host is " + phase);
+        }
     }
 
     /** Starts the updater if the host was configured from a {@code storage-conf.xml}. */
@@ -315,7 +340,7 @@ final class HostActor extends AbstractBehavior<Command> {
      * or if the host still waits for an ephemeral ring of which its node is already a member. Otherwise lets the
      * shutdown continue at once.
      */
-    private Behavior<Command> onHandOver(ClusterFollower.HandOver request) throws IOException {
+    private void onHandOver(ClusterFollower.HandOver request) throws IOException {
         if (follower.isPresent()) {
             joins.maybeStop();
         }
@@ -328,11 +353,10 @@ final class HostActor extends AbstractBehavior<Command> {
         } else {
             request.done().complete(Done.getInstance());
         }
-        return this;
     }
 
     /** Spawns the formation actor. Retries while its predecessor in this actor system still uses the name. */
-    private Behavior<Command> onStartFormation() throws IOException {
+    private void onStartFormation() throws IOException {
         var self = getContext().getSelf();
         try {
             formation = Optional.of(ClusterFormation.start(
@@ -348,42 +372,41 @@ final class HostActor extends AbstractBehavior<Command> {
         } catch (InvalidActorNameException previousHostIsStopping) {
             getContext().scheduleOnce(FORMATION_RETRY, self, StartFormation.INSTANCE);
         }
-        return this;
     }
 
     /** Passes the request to found a ring to the formation actor, and postpones it until that actor exists. */
-    private Behavior<Command> onInit(Init command) {
-        if (phase == Phase.WAITING && formation.isEmpty()) {
+    private void onInit(Init command) {
+        if (phase != Phase.WAITING) {
+            refuse(command.replyTo(), "this host is " + phase + "; only a host that waits for its ring can found it");
+        } else if (formation.isEmpty()) {
             getContext().scheduleOnce(FORMATION_RETRY, getContext().getSelf(), command);
-            return this;
-        } else if (phase != Phase.WAITING) {
-            return refuse(
-                    command.replyTo(), "this host is " + phase + "; only a host that waits for its ring can found it");
+        } else {
+            formation.get().tell(new ClusterFormation.Init(command.replyTo()));
         }
-        formation.get().tell(new ClusterFormation.Init(command.replyTo()));
-        return this;
     }
 
     /** Handles a report of the formation actor. A waiting host starts its nodes once it has joined the ring. */
-    private Behavior<Command> onFormation(ClusterFormation.Progress progress) throws IOException {
-        if (progress instanceof ClusterFormation.Refused refused) {
-            supervisor.orElseThrow().tell(new HostSupervisor.Refused(refused.message()));
-            publishNodeChanges();
-        } else if (progress instanceof ClusterFormation.Rejoin) {
-            supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
-            publishNodeChanges();
-        } else if (progress instanceof ClusterFormation.Migrated) {
-            formation = Optional.empty();
-            return onStartFormation();
-        } else if (phase == Phase.WAITING) {
-            if (progress instanceof ClusterFormation.Waiting waiting) {
-                startup.nodes().forEach(node -> nodes.setProblem(node, Optional.of(waiting.reason())));
-            } else {
-                startNodes();
+    private void onFormation(ClusterFormation.Progress progress) throws IOException {
+        switch (progress) {
+            case ClusterFormation.Refused(var message) -> reportExit(new HostSupervisor.Refused(message));
+            case ClusterFormation.Rejoin _ -> reportExit(HostSupervisor.Signal.REJOIN);
+            case ClusterFormation.Migrated _ -> {
+                formation = Optional.empty();
+                onStartFormation();
             }
-            publishNodeChanges();
+            case ClusterFormation.Waiting(var reason)
+            when phase == Phase.WAITING -> {
+                startup.nodes().forEach(node -> nodes.setProblem(node, Optional.of(reason)));
+                publishNodeChanges();
+            }
+            case ClusterFormation.Joined _ when phase == Phase.WAITING -> startNodes();
+            case ClusterFormation.Waiting _, ClusterFormation.Joined _ -> {}
         }
-        return this;
+    }
+
+    private void reportExit(HostSupervisor.Control exit) {
+        supervisor.orElseThrow().tell(exit);
+        publishNodeChanges();
     }
 
     /** Starts the nodes and the periodic tasks, once the host has joined its ring. */
@@ -393,6 +416,7 @@ final class HostActor extends AbstractBehavior<Command> {
         var self = getContext().getSelf();
         var directoryCheck = directories.periodicCheckBehavior(refusal -> self.tell(new DirectoriesChecked(refusal)));
         getContext().spawn(directoryCheck, "directories", BlockingIo.DISPATCHER);
+        publishNodeChanges();
     }
 
     /** Starts the scheduled repairs of a node that has become NORMAL for the first time, unless they are off. */
@@ -414,17 +438,16 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     /** Handles the result of the periodic check of the data directories. The refusal is empty if they are usable. */
-    private Behavior<Command> onDirectoriesChecked(Optional<String> refusal) {
+    private void onDirectoriesChecked(Optional<String> refusal) {
         if (refusal.isPresent()) {
             launcher.onDirectoriesUnusable(refusal.get());
         } else if (phase == Phase.RUNNING) {
             launcher.onDirectoriesUsable();
         }
-        return this;
     }
 
     /** Records the new state of a node, and passes it to the components that depend on it. */
-    private Behavior<Command> onNodeState(Node.State state) {
+    private void onNodeState(Node.State state) {
         var node = state.node();
         nodes.recordState(state, settings.name());
         wiring.onLiveness(nodes.upNodes());
@@ -451,7 +474,6 @@ final class HostActor extends AbstractBehavior<Command> {
         }
         maybeStartJoin();
         publishNodeChanges();
-        return this;
     }
 
     private void maybeStartJoin() {
@@ -460,36 +482,41 @@ final class HostActor extends AbstractBehavior<Command> {
         }
     }
 
-    private Behavior<Command> onJoinAttempted(HostJoin.JoinResult attempt) {
+    private void onJoinAttempted(HostJoin.JoinResult attempt) {
         hooks.onJoinAttempted(attempt.node(), attempt.outcome());
         nodes.setProblem(attempt.node(), attempt.problem());
         publishNodeChanges();
-        return this;
     }
 
-    private Behavior<Command> onListenerChanged(CqlListener.ListenerState listener) {
+    private void onListenerChanged(CqlListener.ListenerState listener) {
         cqlPorts.onListenerChanged(listener);
         publishNodeChanges();
-        return this;
     }
 
-    private Behavior<Command> onNodeEvent(Node.Event event) {
+    private void onNodeEvent(Node.Event event) {
         hooks.onEvent(event);
         nodes.onEvent(event);
-        if (event instanceof Node.ModeChanged changed) {
-            onModeChanged(changed.node(), changed.mode());
-        } else if (event instanceof Node.OperationProgressed progress
-                && progress.event() instanceof Operation.Ended ended) {
-            joins.maybeReportFailedAddition(progress.node(), progress.request(), ended.outcome());
-            damageRepairs.onEnded(progress.request(), ended.outcome());
-        } else if (event instanceof Node.Streamed streamed) {
-            streams.onEvent(streamed.event());
-            StreamLog.logEvent(getContext().getLog(), streamed.event());
-        } else if (event instanceof Node.OperationProgressed progress) {
-            damageRepairs.onProgress(progress);
+        switch (event) {
+            case Node.ModeChanged(var node, var mode) -> onModeChanged(node, mode);
+            case Node.OperationProgressed progress -> onProgress(progress);
+            case Node.Streamed streamed -> {
+                streams.onEvent(streamed.event());
+                StreamLog.logEvent(getContext().getLog(), streamed.event());
+            }
+            case Node.Diverged _, Node.StreamedForPeer _ -> {}
         }
         watchers.forEach(watcher -> watcher.tell(event));
-        return this;
+    }
+
+    private void onProgress(Node.OperationProgressed progress) {
+        switch (progress.event()) {
+            case Operation.Ended(var outcome) -> {
+                joins.maybeReportFailedAddition(progress.node(), progress.request(), outcome);
+                damageRepairs.onEnded(progress.request(), outcome);
+            }
+            case Operation.Step step -> damageRepairs.onStep(progress.node(), progress.request(), step);
+            case Operation.Checkpoint _, Operation.Streaming _ -> {}
+        }
     }
 
     private void onModeChanged(NodeId node, Mode mode) {
@@ -500,7 +527,7 @@ final class HostActor extends AbstractBehavior<Command> {
         publishNodeChanges();
     }
 
-    private Behavior<Command> onGetState(GetState command) {
+    private void onGetState(GetState command) {
         var metrics = wiring.metrics(streams.metrics(), cqlPorts.clientCounts());
         // The stores publish no changes, so the periodic requests of the ReadinessLogger also serve to sample them.
         if (nodes.recordStoreMetrics(metrics.stores())) {
@@ -513,20 +540,17 @@ final class HostActor extends AbstractBehavior<Command> {
         var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo()
                 .tell(new State(phase, hostedNodes, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));
-        return this;
     }
 
-    private Behavior<Command> onFindNode(FindNode command) {
+    private void onFindNode(FindNode command) {
         var address = cqlPorts.addressOf(command.node());
         command.replyTo().tell(new Found(nodes.actor(command.node()), address));
-        return this;
     }
 
     /** Replies to the caller once the node has started or cannot start, which may already be the case. */
-    private Behavior<Command> awaitStart(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
+    private void awaitStart(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
         replies.awaitStart(node, replyTo);
         publishNodeChanges();
-        return this;
     }
 
     /** Notifies the supervisor and the formation, and replies to the callers whose nodes have started or cannot start. */
@@ -541,21 +565,25 @@ final class HostActor extends AbstractBehavior<Command> {
         return phase == Phase.WAITING ? Optional.empty() : cqlPorts.startOutcome(node);
     }
 
+    private void onJoin(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
+        var placed = startup.withTokens(startup.withLocation(request, nodes.ringView()));
+        ifRunning(replyTo, () -> runJoin(placed, replyTo));
+    }
+
     /** Runs a bootstrap, a join or a replacement. Creates the node first, if the host does not have it. */
-    private Behavior<Command> runJoin(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(replyTo);
-        }
+    private void runJoin(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
         var node = request.node();
         var refusal = joins.rejectionReason(request);
         if (refusal.isPresent()) {
-            return refuse(replyTo, refusal.get());
+            replyTo.tell(new Operation.Refused(refusal.get()));
+            return;
         }
         if (!nodes.has(node)) {
             try {
                 startup.add(request);
             } catch (IOException failed) {
-                return refuse(replyTo, "cannot write to the data directory: " + failed.getMessage());
+                replyTo.tell(new Operation.Refused("cannot write to the data directory: " + failed.getMessage()));
+                return;
             }
             nodes.add(node);
             launcher.start(node);
@@ -563,101 +591,62 @@ final class HostActor extends AbstractBehavior<Command> {
             nodes.setProblem(node, Optional.empty());
         }
         operations.run(new Operate(request, replyTo));
-        return this;
     }
 
-    private Behavior<Command> onStopNode(
-            NodeId node, ActorRef<? super Operation.Outcome> replyTo, Consumer<NodeId> stop) {
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(replyTo);
-        } else if (nodes.actor(node).isEmpty()) {
-            return refuse(replyTo, nodes.unavailableReason(node));
+    private void onStopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo, Consumer<NodeId> stop) {
+        if (nodes.actor(node).isEmpty()) {
+            replyTo.tell(new Operation.Refused(nodes.unavailableReason(node)));
+            return;
         }
         replies.awaitStop(node, replyTo);
         cqlPorts.close(node);
         stop.accept(node);
-        return this;
     }
 
-    private Behavior<Command> onStartNode(StartNode command) {
+    private void onStartNode(StartNode command) {
         var node = command.node();
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(command.replyTo());
-        } else if (!nodes.has(node)) {
-            return refuse(command.replyTo(), nodes.unavailableReason(node));
+        if (!nodes.has(node)) {
+            refuse(command.replyTo(), nodes.unavailableReason(node));
         } else if (nodes.actor(node).isPresent()) {
-            return refuse(command.replyTo(), node + " is running; stop or crash it first");
+            refuse(command.replyTo(), node + " is running; stop or crash it first");
+        } else {
+            launcher.start(node);
+            awaitStart(node, command.replyTo());
         }
-        launcher.start(node);
-        return awaitStart(node, command.replyTo());
     }
 
-    private Behavior<Command> onCancelJoin(CancelJoin command) {
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(command.replyTo());
-        }
-        joins.cancel(command);
-        return this;
-    }
-
-    private Behavior<Command> onResumeJoin(ResumeJoin command) {
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(command.replyTo());
-        }
+    private void onResumeJoin(ResumeJoin command) {
         var refusal = nodes.resume(command.node());
         if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
+            refuse(command.replyTo(), refusal.get());
+        } else {
+            maybeStartJoin();
+            awaitStart(command.node(), command.replyTo());
         }
-        maybeStartJoin();
-        return awaitStart(command.node(), command.replyTo());
     }
 
-    private Behavior<Command> refuseInThisPhase(ActorRef<? super Operation.Outcome> replyTo) {
-        return refuse(replyTo, "this host is " + phase);
-    }
-
-    private Behavior<Command> refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
+    private static void refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
         replyTo.tell(new Operation.Refused(reason));
-        return this;
     }
 
-    private Behavior<Command> onRun(Run run) {
+    private void onRun(Run run) {
         getContext().spawnAnonymous(OperationTracker.create(getContext().getSelf(), run, /* isEmbedded= */ false));
-        return this;
     }
 
-    private Behavior<Command> onOperate(Operate command) {
-        if (command.request() instanceof JoinRequest request) {
-            return runJoin(startup.withTokens(startup.withLocation(request, nodes.ringView())), command.replyTo());
-        }
-        operations.run(command);
-        return this;
-    }
-
-    private Behavior<Command> onLeave(Leave command) {
-        if (phase != Phase.RUNNING) {
-            return refuseInThisPhase(command.replyTo());
-        }
-        operations.leave(command);
-        return this;
-    }
-
-    private Behavior<Command> onWatch(Watch command) {
+    private void onWatch(Watch command) {
         if (watchers.add(command.watcher())) {
             getContext().watch(command.watcher());
             nodes.modes().forEach(mode -> command.watcher().tell(mode));
         }
-        return this;
     }
 
-    private Behavior<Command> onWatchSessions(RingHost.WatchSessions command) {
+    private void onWatchSessions(WatchSessions command) {
         getContext().watch(command.watcher());
         wiring.watchSessions(command.watcher());
-        return this;
     }
 
     /** Flushes and stops all nodes, and replies once they have stopped. */
-    private Behavior<Command> onDrain(Drain command) {
+    private void onDrain(Drain command) {
         replies.awaitDrain(command.replyTo());
         if (phase != Phase.DRAINING && phase != Phase.DRAINED) {
             phase = Phase.DRAINING;
@@ -666,7 +655,6 @@ final class HostActor extends AbstractBehavior<Command> {
             publishNodeChanges();
         }
         maybeCompleteDrain();
-        return this;
     }
 
     private void maybeCompleteDrain() {
