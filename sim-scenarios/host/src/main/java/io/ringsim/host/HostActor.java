@@ -68,7 +68,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
@@ -228,11 +227,12 @@ final class HostActor extends AbstractBehavior<Command> {
                 hooks,
                 nodes,
                 replies,
+                cqlPorts,
                 following,
                 supervisor.isPresent());
         this.launcher = new NodeLauncher(host, directories, foundingNodes);
-        this.joins = new NodeJoins(host, cqlPorts);
         this.operations = new NodeOperations(host);
+        this.joins = new NodeJoins(host, launcher, operations);
 
         // A host that is the whole ring has no other hosts to wait for.
         if (isWholeRing || !directories.hasEarlierFormat()) {
@@ -278,10 +278,8 @@ final class HostActor extends AbstractBehavior<Command> {
 
             // Starts, stops and joins.
             case StartNode start -> ifRunning(start.replyTo(), () -> onStartNode(start));
-            case StopNode stop ->
-                ifRunning(stop.replyTo(), () -> onStopNode(stop.node(), stop.replyTo(), launcher::flushAndStop));
-            case CrashNode crash ->
-                ifRunning(crash.replyTo(), () -> onStopNode(crash.node(), crash.replyTo(), launcher::crash));
+            case StopNode stop -> ifRunning(stop.replyTo(), () -> launcher.stop(stop));
+            case CrashNode crash -> ifRunning(crash.replyTo(), () -> launcher.crash(crash));
             case Flushed flushed -> launcher.onFlushed(flushed);
             case Operate(JoinRequest request, var replyTo) -> onJoin(request, replyTo);
             case ResumeJoin resume -> ifRunning(resume.replyTo(), () -> onResumeJoin(resume));
@@ -567,40 +565,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private void onJoin(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
         var placed = startup.withTokens(startup.withLocation(request, nodes.ringView()));
-        ifRunning(replyTo, () -> runJoin(placed, replyTo));
-    }
-
-    /** Runs a bootstrap, a join or a replacement. Creates the node first, if the host does not have it. */
-    private void runJoin(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
-        var node = request.node();
-        var refusal = joins.rejectionReason(request);
-        if (refusal.isPresent()) {
-            replyTo.tell(new Operation.Refused(refusal.get()));
-            return;
-        }
-        if (!nodes.has(node)) {
-            try {
-                startup.add(request);
-            } catch (IOException failed) {
-                replyTo.tell(new Operation.Refused("cannot write to the data directory: " + failed.getMessage()));
-                return;
-            }
-            nodes.add(node);
-            launcher.start(node);
-        } else if (nodes.canRetryAddition(node)) {
-            nodes.setProblem(node, Optional.empty());
-        }
-        operations.run(new Operate(request, replyTo));
-    }
-
-    private void onStopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo, Consumer<NodeId> stop) {
-        if (nodes.actor(node).isEmpty()) {
-            replyTo.tell(new Operation.Refused(nodes.unavailableReason(node)));
-            return;
-        }
-        replies.awaitStop(node, replyTo);
-        cqlPorts.close(node);
-        stop.accept(node);
+        ifRunning(replyTo, () -> joins.run(placed, replyTo));
     }
 
     private void onStartNode(StartNode command) {

@@ -24,5 +24,6 @@ record HostComponents(
         NodeHooks hooks,
         HostedNodes nodes,
         PendingReplies replies,
+        CqlPorts cqlPorts,
         Optional<Following> following,
         boolean isEmbedded) {}

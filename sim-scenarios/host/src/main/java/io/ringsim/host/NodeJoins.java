@@ -6,12 +6,14 @@ import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.HostActor.CancellationEnded;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
+import io.ringsim.host.RingHost.Operate;
 import io.ringsim.host.follow.Following;
 import io.ringsim.host.topology.HostJoin;
 import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +42,13 @@ final class NodeJoins {
     private final Optional<Following> following;
     private final boolean isEmbedded;
     private final CqlPorts cqlPorts;
+    private final NodeLauncher launcher;
+    private final NodeOperations operations;
 
     /** The actor that joins the new nodes, or null if none is running. */
     private @Nullable ActorRef<HostJoin.Command> joinActor;
 
-    NodeJoins(HostComponents host, CqlPorts cqlPorts) {
+    NodeJoins(HostComponents host, NodeLauncher launcher, NodeOperations operations) {
         this.context = host.context();
         this.settings = host.settings();
         this.startup = host.startup();
@@ -53,7 +57,9 @@ final class NodeJoins {
         this.nodes = host.nodes();
         this.following = host.following();
         this.isEmbedded = host.isEmbedded();
-        this.cqlPorts = cqlPorts;
+        this.cqlPorts = host.cqlPorts();
+        this.launcher = launcher;
+        this.operations = operations;
     }
 
     /**
@@ -93,8 +99,31 @@ final class NodeJoins {
         joinActor = null;
     }
 
+    /** Runs a bootstrap, a join or a replacement. Creates the node first, if the host does not have it. */
+    void run(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
+        var node = request.node();
+        var refusal = rejectionReason(request);
+        if (refusal.isPresent()) {
+            replyTo.tell(new Operation.Refused(refusal.get()));
+            return;
+        }
+        if (!nodes.has(node)) {
+            try {
+                startup.add(request);
+            } catch (IOException failed) {
+                replyTo.tell(new Operation.Refused("cannot write to the data directory: " + failed.getMessage()));
+                return;
+            }
+            nodes.add(node);
+            launcher.start(node);
+        } else if (nodes.canRetryAddition(node)) {
+            nodes.setProblem(node, Optional.empty());
+        }
+        operations.run(new Operate(request, replyTo));
+    }
+
     /** Returns why a running host refuses a request to join a node, or empty if it accepts the request. */
-    Optional<String> rejectionReason(JoinRequest request) {
+    private Optional<String> rejectionReason(JoinRequest request) {
         var node = request.node();
         var partitioner = settings.ring().partitioner();
         if (!request.tokens().stream().allMatch(partitioner::owns)) {

@@ -6,11 +6,14 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.host.HostActor.Flushed;
 import io.ringsim.host.RingHost.Command;
+import io.ringsim.host.RingHost.CrashNode;
+import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.disk.DirectoryKeeper;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.follow.Following;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
+import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -39,6 +42,7 @@ final class NodeLauncher {
     private final NodeHooks hooks;
     private final HostedNodes nodes;
     private final PendingReplies replies;
+    private final CqlPorts cqlPorts;
     private final Optional<Following> following;
     private final boolean isEmbedded;
     private final DirectoryKeeper directories;
@@ -56,6 +60,7 @@ final class NodeLauncher {
         this.hooks = host.hooks();
         this.nodes = host.nodes();
         this.replies = host.replies();
+        this.cqlPorts = host.cqlPorts();
         this.following = host.following();
         this.isEmbedded = host.isEmbedded();
         this.directories = directories;
@@ -116,6 +121,31 @@ final class NodeLauncher {
         actor.tell(new Node.Watch(context.messageAdapter(Node.State.class, NodeStateChanged::new)));
     }
 
+    void stop(StopNode command) {
+        if (tryBeginStop(command.node(), command.replyTo())) {
+            flushAndStop(command.node());
+        }
+    }
+
+    /** Simulates a crash of the node, which stops without a flush. */
+    void crash(CrashNode command) {
+        if (tryBeginStop(command.node(), command.replyTo())) {
+            wiring.crash(command.node());
+            nodes.actor(command.node()).ifPresent(context::stop);
+        }
+    }
+
+    /** Closes the node's CQL port, and lets the caller wait for its stop. Refuses the caller if the node is not running. */
+    private boolean tryBeginStop(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
+        if (nodes.actor(node).isEmpty()) {
+            replyTo.tell(new Operation.Refused(nodes.unavailableReason(node)));
+            return false;
+        }
+        replies.awaitStop(node, replyTo);
+        cqlPorts.close(node);
+        return true;
+    }
+
     /** Flushes the store of a running node, and stops the node once the flush has ended. */
     void flushAndStop(NodeId node) {
         var actor = nodes.actor(node).orElseThrow();
@@ -153,12 +183,6 @@ final class NodeLauncher {
             }
             context.stop(flushed.actor());
         }
-    }
-
-    /** Simulates a crash of the node, which stops without a flush. */
-    void crash(NodeId node) {
-        wiring.crash(node);
-        nodes.actor(node).ifPresent(context::stop);
     }
 
     /**
