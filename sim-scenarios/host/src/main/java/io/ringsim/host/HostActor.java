@@ -61,12 +61,9 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.StoreNotOpenedException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
@@ -78,7 +75,7 @@ import org.slf4j.LoggerFactory;
  * <p>All nodes start at once. Founding nodes and previous members take their place in the ring, and new nodes join.
  *
  * <p>This actor tracks the {@link Phase} of the host, and publishes the state of the nodes. It delegates the rest to
- * {@link NodeLauncher}, {@link NodeJoins}, {@link NodeOperations} and {@link CqlPorts}.
+ * {@link NodeLauncher}, {@link NodeJoins}, {@link NodeOperations}, {@link AutomaticRepairs} and {@link CqlPorts}.
  */
 final class HostActor extends AbstractBehavior<Command> {
     /**
@@ -132,6 +129,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final NodeLauncher launcher;
     private final NodeJoins joins;
     private final NodeOperations operations;
+    private final AutomaticRepairs repairs;
     private final Optional<ActorRef<SchemaFileUpdater.Command>> schemaFile;
     /**
      * Present if the ring follows the Akka cluster ({@code follow-cluster}), so that nodes join and leave with its
@@ -147,11 +145,6 @@ final class HostActor extends AbstractBehavior<Command> {
      * those that take another rack before they join.
      */
     private final Set<NodeId> restartingAsNew = new TreeSet<>();
-
-    /** The nodes whose repairs are scheduled. */
-    private final Map<NodeId, RepairSchedule> repairSchedules = new TreeMap<>();
-
-    private final DamageRepairs damageRepairs = new DamageRepairs(getContext());
 
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
@@ -233,6 +226,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.launcher = new NodeLauncher(host, directories, foundingNodes);
         this.operations = new NodeOperations(host);
         this.joins = new NodeJoins(host, launcher, operations);
+        this.repairs = new AutomaticRepairs(host, follower);
 
         // A host that is the whole ring has no other hosts to wait for.
         if (isWholeRing || !directories.hasEarlierFormat()) {
@@ -417,24 +411,6 @@ final class HostActor extends AbstractBehavior<Command> {
         publishNodeChanges();
     }
 
-    /** Starts the scheduled repairs of a node that has become NORMAL for the first time, unless they are off. */
-    private void maybeScheduleRepairs(NodeId node) {
-        var context = getContext();
-        var keys = context.getSystem().settings().config().getConfig(HostKeys.ROOT);
-        var schedule = RepairSchedule.of(keys, settings.tuning().engine().purgesAfterRepair());
-        if (schedule.isEmpty() || repairSchedules.putIfAbsent(node, schedule.get()) != null) {
-            return;
-        }
-        var unrepaired = wiring.unrepairedTimes(node).values().stream().max(Comparator.naturalOrder());
-        var now = Clock.of(context.getSystem()).instant();
-        var delay = schedule.get().firstDelay(node.value(), now, unrepaired.orElse(Duration.ZERO));
-        follower.ifPresentOrElse(
-                actor -> actor.tell(new ClusterFollower.ScheduleRepairs(schedule.get(), delay)),
-                () -> context.spawn(
-                        RepairScheduler.create(schedule.get(), delay, context.getSelf(), node),
-                        "repair-scheduler-" + repairSchedules.size()));
-    }
-
     /** Handles the result of the periodic check of the data directories. The refusal is empty if they are usable. */
     private void onDirectoriesChecked(Optional<String> refusal) {
         if (refusal.isPresent()) {
@@ -458,7 +434,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 launcher.flushAndStop(node);
             }
             if (state.mode() == Mode.NORMAL) {
-                maybeScheduleRepairs(node);
+                repairs.maybeSchedule(node);
                 schemaFile.ifPresent(
                         updater -> updater.tell(new SchemaFileUpdater.Observed(actor.get(), state.schema())));
             }
@@ -510,9 +486,9 @@ final class HostActor extends AbstractBehavior<Command> {
         switch (progress.event()) {
             case Operation.Ended(var outcome) -> {
                 joins.maybeReportFailedAddition(progress.node(), progress.request(), outcome);
-                damageRepairs.onEnded(progress.request(), outcome);
+                repairs.onEnded(progress.request(), outcome);
             }
-            case Operation.Step step -> damageRepairs.onStep(progress.node(), progress.request(), step);
+            case Operation.Step step -> repairs.onStep(progress.node(), progress.request(), step);
             case Operation.Checkpoint _, Operation.Streaming _ -> {}
         }
     }
@@ -531,10 +507,7 @@ final class HostActor extends AbstractBehavior<Command> {
         if (nodes.recordStoreMetrics(metrics.stores())) {
             publishNodeChanges();
         }
-        repairSchedules.forEach((node, schedule) -> Optional.ofNullable(
-                        metrics.stores().get(node))
-                .ifPresent(
-                        store -> nodes.state(node).ifPresent(state -> damageRepairs.onSample(state, store, schedule))));
+        repairs.onSamples(metrics.stores());
         var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo()
                 .tell(new State(phase, hostedNodes, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.data.TableId;
 import io.ringsim.host.follow.RepairSchedule;
@@ -11,15 +12,21 @@ import io.ringsim.operation.RepairSession;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Clock;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Starts a repair of all ranges of a node whose store has lost rows or hints. If that leaves ranges which only an operator
- * can complete, the next repair waits for a change of the {@link Damage}. Runs on the host's actor.
+ * Starts the repairs that no caller requests. Runs on the host's actor.
+ *
+ * <p>Each node repairs by its {@link RepairSchedule}. A node whose store has lost rows or hints also repairs all its ranges at
+ * once. If that leaves ranges which only an operator can complete, the next such repair waits for a change of the {@link Damage}.
  */
-final class DamageRepairs {
+final class AutomaticRepairs {
     /**
      * The facts that decide whether a repair can fill the incomplete ranges of a node.
      *
@@ -42,6 +49,13 @@ final class DamageRepairs {
     }
 
     private final ActorContext<RingHost.Command> context;
+    private final HostSettings settings;
+    private final HostWiring wiring;
+    private final HostedNodes nodes;
+    private final Optional<ActorRef<ClusterFollower.Command>> follower;
+
+    /** The nodes whose repairs are scheduled. */
+    private final Map<NodeId, RepairSchedule> schedules = new TreeMap<>();
 
     /** The {@link HostMetrics.Store#hintLosses} of each node for which a repair has been started. */
     private final Map<NodeId, Long> knownHintLosses = new TreeMap<>();
@@ -49,12 +63,42 @@ final class DamageRepairs {
     /** The damage of each node at its latest sample without a running repair. A completed repair clears it. */
     private final Map<NodeId, Damage> knownDamage = new TreeMap<>();
 
-    DamageRepairs(ActorContext<RingHost.Command> context) {
-        this.context = context;
+    AutomaticRepairs(HostComponents host, Optional<ActorRef<ClusterFollower.Command>> follower) {
+        this.context = host.context();
+        this.settings = host.settings();
+        this.wiring = host.wiring();
+        this.nodes = host.nodes();
+        this.follower = follower;
+    }
+
+    /** Starts the scheduled repairs of a node that has become NORMAL for the first time, unless they are off. */
+    void maybeSchedule(NodeId node) {
+        var keys = context.getSystem().settings().config().getConfig(HostKeys.ROOT);
+        var schedule = RepairSchedule.of(keys, settings.tuning().engine().purgesAfterRepair());
+        if (schedule.isEmpty() || schedules.putIfAbsent(node, schedule.get()) != null) {
+            return;
+        }
+        var unrepaired = wiring.unrepairedTimes(node).values().stream().max(Comparator.naturalOrder());
+        var now = Clock.of(context.getSystem()).instant();
+        var delay = schedule.get().firstDelay(node.value(), now, unrepaired.orElse(Duration.ZERO));
+        follower.ifPresentOrElse(
+                actor -> actor.tell(new ClusterFollower.ScheduleRepairs(schedule.get(), delay)),
+                () -> context.spawn(
+                        RepairScheduler.create(schedule.get(), delay, context.getSelf(), node),
+                        "repair-scheduler-" + schedules.size()));
+    }
+
+    void onSamples(Map<NodeId, HostMetrics.Store> stores) {
+        schedules.forEach((node, schedule) -> {
+            var store = stores.get(node);
+            if (store != null) {
+                nodes.state(node).ifPresent(state -> onSample(state, store, schedule));
+            }
+        });
     }
 
     /** Handles a sample of a store. A loss during the node's repair gets its own repair afterwards. */
-    void onSample(Node.State state, HostMetrics.Store store, RepairSchedule schedule) {
+    private void onSample(Node.State state, HostMetrics.Store store, RepairSchedule schedule) {
         var node = state.node();
         var name = "damage-repair-" + node;
         if (context.getChild(name).isPresent()) {
