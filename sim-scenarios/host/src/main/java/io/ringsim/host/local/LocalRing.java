@@ -1,13 +1,14 @@
 package io.ringsim.host.local;
 
+import static io.ringsim.host.local.RunningNodes.OPERATION_TIMEOUT;
+import static io.ringsim.host.local.RunningNodes.TIMEOUT;
+import static io.ringsim.host.local.RunningNodes.join;
 import static java.util.Objects.requireNonNull;
 
 import akka.Done;
 import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.RecipientRef;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.ddl.DroppedColumn;
@@ -41,7 +42,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.RealTime;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.runtime.Stages;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
@@ -86,11 +86,6 @@ public final class LocalRing implements AutoCloseable {
     /** The cluster name of every ring. */
     public static final String CLUSTER = "RingSim";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-    /** The timeout of commands that flush or stream data. */
-    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(10);
-
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /** Generations are seconds since 1970 in 32 bits, which overflow on 19 January 2038. */
@@ -108,7 +103,7 @@ public final class LocalRing implements AutoCloseable {
     /** The members of the ring, in the order of their numbers. */
     private final List<NodeId> nodes = new CopyOnWriteArrayList<>();
 
-    private final NavigableMap<NodeId, ActorRef<Node.Command>> running = new ConcurrentSkipListMap<>();
+    private final RunningNodes running;
     /** The nodes that were decommissioned, or whose bootstrap failed. */
     private final List<NodeId> departed = new CopyOnWriteArrayList<>();
 
@@ -157,6 +152,7 @@ public final class LocalRing implements AutoCloseable {
                 "ringsim",
                 BootstrapSetup.create(RingResources.INSTANCE.config()).withClassloader(RingResources.INSTANCE));
         this.host = RingHost.ofGuardian(system, settings, system::terminate);
+        this.running = new RunningNodes(system);
     }
 
     /** Returns the highest node number of the layout, or of a node that an earlier run has added. */
@@ -287,30 +283,17 @@ public final class LocalRing implements AutoCloseable {
         return new NodeId("n" + number);
     }
 
-    /** Akka's timeout does not fire once the actor system has terminated, so a later one of the JDK backs it up. */
-    private <C, R> CompletableFuture<R> ask(RecipientRef<C> actor, Duration timeout, Function<ActorRef<R>, C> message) {
-        return Stages.direct(AskPattern.<C, R>ask(actor, message::apply, timeout, system.scheduler()))
-                .toCompletableFuture()
-                .orTimeout(timeout.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private static <R> R join(CompletionStage<R> result) {
-        return result.toCompletableFuture()
-                .orTimeout(OPERATION_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .join();
-    }
-
     private Operation.Outcome run(Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
         return join(host.run(command).outcome());
     }
 
     private CompletableFuture<Operation.Outcome> whenStarted(NodeId node) {
-        return ask(system, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
+        return running.ask(system, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
     }
 
     /** Records a node as running if its start has completed. Otherwise stops the node, and throws the reason. */
     private void registerStarted(NodeId node, Operation.Outcome outcome) throws IOException {
-        var reply = this.<RingHost.Command, RingHost.Found>ask(
+        var reply = running.<RingHost.Command, RingHost.Found>ask(
                         system, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
                 .join();
         if (!(outcome instanceof Operation.Completed)) {
@@ -320,19 +303,19 @@ public final class LocalRing implements AutoCloseable {
                     ? new BindException(outcome.reason())
                     : new IOException(outcome.reason());
         }
-        running.put(node, reply.node().orElseThrow());
+        running.add(node, reply.node().orElseThrow());
     }
 
     /** Blocks until all running nodes and their CQL servers have seen all changes on their side of the partition. */
     private synchronized void awaitConvergence() {
         // Without this, a node that stopped beyond the partition could be marked UP for a moment when the partition
         // heals.
-        for (var node : running.keySet()) {
+        for (var node : running.ids()) {
             await(() -> pendingLiveness(node));
         }
         awaitSides(Convergence::firstUnseenChange);
-        for (var node : running.keySet()) {
-            this.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
+        for (var node : running.ids()) {
+            running.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
                     .join();
         }
     }
@@ -345,10 +328,10 @@ public final class LocalRing implements AutoCloseable {
      * Describes how the running peers that a node's membership sees differ from the actual ones; empty if they match.
      */
     private Optional<String> pendingLiveness(NodeId node) {
-        var visiblePeers = this.<PartitionedMembership.Message, List<NodeId>>ask(
+        var visiblePeers = running.<PartitionedMembership.Message, List<NodeId>>ask(
                         faults.memberOf(node), TIMEOUT, PartitionedMembership.GetRunning::new)
                 .join();
-        var peers = running.keySet().stream().filter(peer -> !peer.equals(node)).toList();
+        var peers = running.ids().stream().filter(peer -> !peer.equals(node)).toList();
         return visiblePeers.equals(peers)
                 ? Optional.empty()
                 : Optional.of(node + " sees " + visiblePeers + " running instead of " + peers);
@@ -365,11 +348,8 @@ public final class LocalRing implements AutoCloseable {
     }
 
     private Convergence convergenceOf(Predicate<NodeId> isOnSide) {
-        var states = running.keySet().stream()
-                .filter(isOnSide)
-                .map(running::get)
-                .map(this::stateOf)
-                .toList();
+        var states =
+                running.ids().stream().filter(isOnSide).map(running::stateOf).toList();
         return new Convergence(
                 states,
                 faults.delays()::isDelayed,
@@ -399,12 +379,7 @@ public final class LocalRing implements AutoCloseable {
      * heard of a starting node would connect too early, and then back off.
      */
     private void holdNodeEvents() {
-        running.keySet().forEach(node -> serverOf(node).tell(CqlServer.HoldNodeEvents.INSTANCE));
-    }
-
-    private Node.State stateOf(ActorRef<Node.Command> node) {
-        return this.<Node.Command, Node.State>ask(node, TIMEOUT, Node.GetState::new)
-                .join();
+        running.ids().forEach(node -> serverOf(node).tell(CqlServer.HoldNodeEvents.INSTANCE));
     }
 
     /** Returns the CQL addresses of all members, running or not, in the order of their numbers. */
@@ -453,7 +428,7 @@ public final class LocalRing implements AutoCloseable {
     /** Stops a node gracefully. It flushes first, and keeps all its data. Does nothing if the node is not running. */
     public synchronized void stop(int number) {
         var node = node(number);
-        if (running.containsKey(node)) {
+        if (running.ids().contains(node)) {
             stopWith(node, replyTo -> new RingHost.StopNode(node, replyTo));
         }
     }
@@ -461,13 +436,13 @@ public final class LocalRing implements AutoCloseable {
     /** Stops a node without a flush, as a power loss does. Does nothing if the node is not running. */
     public synchronized void crash(int number) {
         var node = node(number);
-        if (running.containsKey(node)) {
+        if (running.ids().contains(node)) {
             stopWith(node, replyTo -> new RingHost.CrashNode(node, replyTo));
         }
     }
 
     private void stopWith(NodeId node, Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
-        running.remove(node);
+        running.ids().remove(node);
         var outcome = run(command);
         awaitClosed(node);
         faults.delays().resume(node);
@@ -506,7 +481,7 @@ public final class LocalRing implements AutoCloseable {
      * @throws IllegalStateException if the node is not running
      */
     public void pause(int number) {
-        if (!running.containsKey(node(number))) {
+        if (!running.ids().contains(node(number))) {
             throw new IllegalStateException(node(number) + " is not running; start the node before you pause it");
         }
         faults.delays().pause(node(number));
@@ -558,34 +533,24 @@ public final class LocalRing implements AutoCloseable {
         synchronized (this) {
             heal();
             for (var node : nodes) {
-                var actor = running.get(node);
-                if (actor != null && stateOf(actor).mode() == Mode.LEAVING) {
+                if (running.ids().contains(node) && running.stateOf(node).mode() == Mode.LEAVING) {
                     stop(numberOf(node));
                 }
-                if (!running.containsKey(node)) {
+                if (!running.ids().contains(node)) {
                     restart(node);
                 }
             }
             // A repair time in the future would release the tombstones of a later test without a repair.
             if (hasRepairedAhead && Clock.of(system).offset().isZero()) {
-                running.keySet().forEach(this::repairIfReplicasAreUp);
+                running.ids().forEach(this::repairIfReplicasAreUp);
                 hasRepairedAhead = false;
             }
         }
     }
 
-    private ActorRef<Node.Command> firstRunningNode() {
-        return running.values().stream().findFirst().orElseThrow(() -> new IllegalStateException("no node is running"));
-    }
-
-    /** Sends a request to the first running node, and blocks until it replies. */
-    <R> R askFirstNode(Function<ActorRef<R>, Node.Command> request) {
-        return ask(firstRunningNode(), TIMEOUT, request).join();
-    }
-
     /** Returns the state of the first running node. */
     Node.State state() {
-        return stateOf(firstRunningNode());
+        return running.stateOfFirst();
     }
 
     /**
@@ -604,7 +569,7 @@ public final class LocalRing implements AutoCloseable {
 
     void runScript(List<CqlshScript.Step> script) {
         var cluster = new CqlClusterInfo(CLUSTER, node -> Optional.ofNullable(addresses.get(node)));
-        var runner = new ScriptRunner(this, cluster, login, layout.datacenters());
+        var runner = new ScriptRunner(system, running, cluster, login, layout.datacenters());
         script.forEach(runner::run);
         awaitConvergence();
     }
@@ -628,7 +593,8 @@ public final class LocalRing implements AutoCloseable {
             checkExists(name, userTables(state));
             tables.removeIf(StatementSelector.parse(name)::matches);
         }
-        boolean isPartitioned = state.knowledge().up().size() + 1 < running.size();
+        boolean isPartitioned =
+                state.knowledge().up().size() + 1 < running.ids().size();
         if (isPartitioned || !faults.delays().isEmpty()) {
             throw new IllegalStateException(
                     "cannot truncate while a node is paused, slow or partitioned" + TRUNCATE_REMEDY);
@@ -653,16 +619,14 @@ public final class LocalRing implements AutoCloseable {
     }
 
     private SchemaOutcome changeSchema(Schema from, Schema to) {
-        return this.<Node.Command, SchemaOutcome>ask(
-                        firstRunningNode(), OPERATION_TIMEOUT, replyTo -> new Node.ChangeSchema(from, to, replyTo))
-                .join();
+        return running.askFirst(OPERATION_TIMEOUT, replyTo -> new Node.ChangeSchema(from, to, replyTo));
     }
 
     private void checkTruncated(SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Failure failure) {
             throw new IllegalStateException("cannot truncate: " + failure.reason() + TRUNCATE_REMEDY);
         } else if (outcome instanceof SchemaOutcome.Changed changed
-                && changed.late().stream().anyMatch(running::containsKey)) {
+                && changed.late().stream().anyMatch(running.ids()::contains)) {
             throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + TRUNCATE_REMEDY);
         }
     }
@@ -725,7 +689,7 @@ public final class LocalRing implements AutoCloseable {
         var node = node(number);
         operate(new Decommission(node, force));
         nodes.remove(node);
-        running.remove(node);
+        running.ids().remove(node);
         departed.add(node);
         faults.delays().resume(node);
         awaitClosed(node);
@@ -782,7 +746,7 @@ public final class LocalRing implements AutoCloseable {
 
     /** Flushes the memtables of all running nodes, like {@code nodetool flush}. */
     public synchronized void flush() {
-        maintain(running.keySet(), RingHost.MaintenanceTask.FLUSH);
+        maintain(running.ids(), RingHost.MaintenanceTask.FLUSH);
     }
 
     /**
@@ -791,7 +755,7 @@ public final class LocalRing implements AutoCloseable {
      * primary ranges while one of their replicas is down. Ranges that are not repaired keep their tombstones.
      */
     public synchronized void compact() {
-        compact(running.keySet().stream().map(LocalRing::numberOf).toList());
+        compact(running.ids().stream().map(LocalRing::numberOf).toList());
     }
 
     /** Does the same as {@link #compact()}, but flushes and compacts only these nodes. */
@@ -799,7 +763,7 @@ public final class LocalRing implements AutoCloseable {
         var selected = numbers.stream().map(this::node).toList();
         if (faults.delays().isEmpty()) {
             hasRepairedAhead |= !Clock.of(system).offset().isZero();
-            running.keySet().forEach(this::repairIfReplicasAreUp);
+            running.ids().forEach(this::repairIfReplicasAreUp);
         }
         maintain(selected, RingHost.MaintenanceTask.FLUSH);
         maintain(selected, RingHost.MaintenanceTask.COMPACT);
@@ -842,7 +806,7 @@ public final class LocalRing implements AutoCloseable {
     public List<StatementRules.Recorded> recorded(String selector, OptionalInt node) {
         var recorded = statements.recorded(selector, node);
         var selected = StatementSelector.parse(selector);
-        if (recorded.isEmpty() && !running.isEmpty() && selected.needsUserTable()) {
+        if (recorded.isEmpty() && !running.ids().isEmpty() && selected.needsUserTable()) {
             checkExists(selector, userTables(state()));
         }
         return recorded;

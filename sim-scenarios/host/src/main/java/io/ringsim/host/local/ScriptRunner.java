@@ -1,5 +1,6 @@
 package io.ringsim.host.local;
 
+import akka.actor.typed.ActorSystem;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -24,18 +25,23 @@ final class ScriptRunner {
     private static final List<ConsistencyLevel> DEFAULT_LEVELS =
             List.of(ConsistencyLevel.ALL, ConsistencyLevel.QUORUM, ConsistencyLevel.ONE);
 
-    private final LocalRing ring;
+    private final RunningNodes running;
     private final Optional<Login> login;
     private final List<String> datacenters;
     private final StatementPreparer preparer;
     private final TimestampGenerator timestamps;
 
-    ScriptRunner(LocalRing ring, CqlClusterInfo cluster, Optional<Login> login, List<String> datacenters) {
-        this.ring = ring;
+    ScriptRunner(
+            ActorSystem<?> system,
+            RunningNodes running,
+            CqlClusterInfo cluster,
+            Optional<Login> login,
+            List<String> datacenters) {
+        this.running = running;
         this.login = login;
         this.datacenters = datacenters;
-        this.preparer = new StatementPreparer(cluster, ring.state());
-        this.timestamps = new TimestampGenerator(ring.system(), "script");
+        this.preparer = new StatementPreparer(cluster, running.stateOfFirst());
+        this.timestamps = new TimestampGenerator(system, "script");
     }
 
     /**
@@ -44,7 +50,7 @@ final class ScriptRunner {
      * @throws IllegalArgumentException if the statement fails; the message starts with its place in the script
      */
     void run(CqlshScript.Step step) {
-        preparer.updateState(ring.state());
+        preparer.updateState(running.stateOfFirst());
         try {
             var prepared = preparer.prepare(step.parsed(), step.keyspace(), new StatementBudget());
             CqlError.check(prepared.variables().isEmpty(), "a script cannot have bind markers; use literals");
@@ -92,7 +98,8 @@ final class ScriptRunner {
     }
 
     private <O> StatementStep askAndResume(StatementStep.Ask<O> step) {
-        O outcome = ring.askFirstNode(replyTo -> step.request().apply(replyTo));
+        O outcome =
+                running.askFirst(RunningNodes.TIMEOUT, replyTo -> step.request().apply(replyTo));
         return step.resume(outcome);
     }
 }
