@@ -5,7 +5,6 @@ import static io.ringsim.host.local.RunningNodes.TIMEOUT;
 import static io.ringsim.host.local.RunningNodes.join;
 import static java.util.Objects.requireNonNull;
 
-import akka.Done;
 import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -67,10 +66,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * A ring of real nodes in this process: a blocking facade over one {@link RingHost}, in a dedicated actor system. Each node serves
@@ -85,8 +81,6 @@ import java.util.function.Supplier;
 public final class LocalRing implements AutoCloseable {
     /** The cluster name of every ring. */
     public static final String CLUSTER = "RingSim";
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /** Generations are seconds since 1970 in 32 bits, which overflow on 19 January 2038. */
     private static final Instant CLOCK_MAX = Instant.parse("2038-01-01T00:00:00Z");
@@ -104,6 +98,7 @@ public final class LocalRing implements AutoCloseable {
     private final List<NodeId> nodes = new CopyOnWriteArrayList<>();
 
     private final RunningNodes running;
+    private final RingWaits waits;
     /** The nodes that were decommissioned, or whose bootstrap failed. */
     private final List<NodeId> departed = new CopyOnWriteArrayList<>();
 
@@ -153,6 +148,7 @@ public final class LocalRing implements AutoCloseable {
                 BootstrapSetup.create(RingResources.INSTANCE.config()).withClassloader(RingResources.INSTANCE));
         this.host = RingHost.ofGuardian(system, settings, system::terminate);
         this.running = new RunningNodes(system);
+        this.waits = new RingWaits(running, faults, servers, departed);
     }
 
     /** Returns the highest node number of the layout, or of a node that an earlier run has added. */
@@ -306,80 +302,8 @@ public final class LocalRing implements AutoCloseable {
         running.add(node, reply.node().orElseThrow());
     }
 
-    /** Blocks until all running nodes and their CQL servers have seen all changes on their side of the partition. */
     private synchronized void awaitConvergence() {
-        // Without this, a node that stopped beyond the partition could be marked UP for a moment when the partition
-        // heals.
-        for (var node : running.ids()) {
-            await(() -> pendingLiveness(node));
-        }
-        awaitSides(Convergence::firstUnseenChange);
-        for (var node : running.ids()) {
-            running.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
-                    .join();
-        }
-    }
-
-    private ActorRef<CqlServer.Command> serverOf(NodeId node) {
-        return requireNonNull(servers.get(node));
-    }
-
-    /**
-     * Describes how the running peers that a node's membership sees differ from the actual ones; empty if they match.
-     */
-    private Optional<String> pendingLiveness(NodeId node) {
-        var visiblePeers = running.<PartitionedMembership.Message, List<NodeId>>ask(
-                        faults.memberOf(node), TIMEOUT, PartitionedMembership.GetRunning::new)
-                .join();
-        var peers = running.ids().stream().filter(peer -> !peer.equals(node)).toList();
-        return visiblePeers.equals(peers)
-                ? Optional.empty()
-                : Optional.of(node + " sees " + visiblePeers + " running instead of " + peers);
-    }
-
-    /**
-     * Blocks until the function reports nothing pending on either side of the partition. One side may have no nodes.
-     */
-    private void awaitSides(Function<Convergence, Optional<String>> pending) {
-        Predicate<NodeId> isWithFirstNode = node -> faults.areConnected(idOf(1), node);
-        for (var isOnSide : List.of(isWithFirstNode, isWithFirstNode.negate())) {
-            await(() -> pending.apply(convergenceOf(isOnSide)));
-        }
-    }
-
-    private Convergence convergenceOf(Predicate<NodeId> isOnSide) {
-        var states =
-                running.ids().stream().filter(isOnSide).map(running::stateOf).toList();
-        return new Convergence(
-                states,
-                faults.delays()::isDelayed,
-                departed.stream().filter(isOnSide).toList());
-    }
-
-    /** Blocks until a stopped CQL server has released its port, which it does after ending its connections. */
-    private void awaitClosed(NodeId node) {
-        var address = requireNonNull(addresses.get(node));
-        await(() -> LoopbackAddresses.isFree(address) ? Optional.empty() : Optional.of(address + " is still open"));
-    }
-
-    /** Polls until the supplier describes nothing as pending, and throws its last description after the timeout. */
-    private static void await(Supplier<Optional<String>> pending) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        for (var problem = pending.get(); problem.isPresent(); problem = pending.get()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        problem.get() + " after " + Amounts.duration(TIMEOUT) + "; is the machine overloaded?");
-            }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
-    }
-
-    /**
-     * Makes the CQL servers withhold node events from their clients until {@link #awaitConvergence}. A driver that
-     * heard of a starting node would connect too early, and then back off.
-     */
-    private void holdNodeEvents() {
-        running.ids().forEach(node -> serverOf(node).tell(CqlServer.HoldNodeEvents.INSTANCE));
+        waits.awaitConvergence();
     }
 
     /** Returns the CQL addresses of all members, running or not, in the order of their numbers. */
@@ -444,7 +368,7 @@ public final class LocalRing implements AutoCloseable {
     private void stopWith(NodeId node, Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
         running.ids().remove(node);
         var outcome = run(command);
-        awaitClosed(node);
+        RingWaits.awaitClosed(requireNonNull(addresses.get(node)));
         faults.delays().resume(node);
         awaitConvergence();
         if (outcome instanceof Operation.Failed) {
@@ -463,7 +387,7 @@ public final class LocalRing implements AutoCloseable {
     }
 
     private void restart(NodeId node) throws IOException {
-        holdNodeEvents();
+        waits.holdNodeEvents();
         try {
             var outcome = join(host.node(node.value()).start().outcome());
             if (outcome instanceof Operation.Refused) {
@@ -650,7 +574,7 @@ public final class LocalRing implements AutoCloseable {
         var node = idOf(number);
         var tokens = layout.tokensToJoin(state().knowledge().view().ring(), number);
         addresses.put(node, freeAddress(loopback, number));
-        holdNodeEvents();
+        waits.holdNodeEvents();
         try {
             bootstrap(node, tokens);
         } finally {
@@ -672,7 +596,7 @@ public final class LocalRing implements AutoCloseable {
         }
         nodes.add(node);
         registerStarted(node, whenStarted(node).join());
-        awaitSides(side -> side.pendingVoter(settings.name()));
+        waits.awaitSides(side -> side.pendingVoter(settings.name()));
     }
 
     /**
@@ -692,8 +616,8 @@ public final class LocalRing implements AutoCloseable {
         running.ids().remove(node);
         departed.add(node);
         faults.delays().resume(node);
-        awaitClosed(node);
-        awaitSides(side -> side.pendingVoter(settings.name()));
+        RingWaits.awaitClosed(requireNonNull(addresses.get(node)));
+        waits.awaitSides(side -> side.pendingVoter(settings.name()));
         awaitConvergence();
     }
 
