@@ -1,6 +1,5 @@
 package io.ringsim.host.local;
 
-import static io.ringsim.host.local.RunningNodes.OPERATION_TIMEOUT;
 import static io.ringsim.host.local.RunningNodes.TIMEOUT;
 import static io.ringsim.host.local.RunningNodes.join;
 import static java.util.Objects.requireNonNull;
@@ -10,15 +9,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.RequestListener;
-import io.ringsim.cql.ddl.DroppedColumn;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.Amounts;
-import io.ringsim.data.TableId;
-import io.ringsim.data.TableMetadata;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
@@ -41,8 +37,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.RealTime;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.schema.Schema;
-import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
 import java.net.BindException;
@@ -51,7 +45,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -84,8 +77,6 @@ public final class LocalRing implements AutoCloseable {
 
     /** Generations are seconds since 1970 in 32 bits, which overflow on 19 January 2038. */
     private static final Instant CLOCK_MAX = Instant.parse("2038-01-01T00:00:00Z");
-
-    private static final String TRUNCATE_REMEDY = "; clear the faults first, or truncate before each test";
 
     private final RingLayout layout;
     private final HostSettings settings;
@@ -511,54 +502,8 @@ public final class LocalRing implements AutoCloseable {
      * @throws IllegalStateException if a node is paused, slow or partitioned, or no majority is running
      */
     public void truncateAll(String... except) {
-        var state = state();
-        var tables = new ArrayList<>(userTables(state));
-        for (var name : except) {
-            checkExists(name, userTables(state));
-            tables.removeIf(StatementSelector.parse(name)::matches);
-        }
-        boolean isPartitioned =
-                state.knowledge().up().size() + 1 < running.ids().size();
-        if (isPartitioned || !faults.delays().isEmpty()) {
-            throw new IllegalStateException(
-                    "cannot truncate while a node is paused, slow or partitioned" + TRUNCATE_REMEDY);
-        }
-
-        var truncated = state.schema();
-        for (var table : tables) {
-            truncated = truncated.truncate(table);
-        }
-        var outcome = changeSchema(state.schema(), truncated);
-        if (outcome instanceof SchemaOutcome.Outdated) {
-            truncateAll(except); // The schema has changed since it was read, so start over.
-        } else {
-            checkTruncated(outcome);
-        }
-
-        // The drop time of a column would shadow later writes with lower timestamps.
-        if (except.length == 0 && !hasDroppedColumns(truncated, tables)) {
-            RealTime.resetTimestamps(system);
-        }
+        new Truncation(system, running, faults.delays()).run(except);
         awaitConvergence();
-    }
-
-    private SchemaOutcome changeSchema(Schema from, Schema to) {
-        return running.askFirst(OPERATION_TIMEOUT, replyTo -> new Node.ChangeSchema(from, to, replyTo));
-    }
-
-    private void checkTruncated(SchemaOutcome outcome) {
-        if (outcome instanceof SchemaOutcome.Failure failure) {
-            throw new IllegalStateException("cannot truncate: " + failure.reason() + TRUNCATE_REMEDY);
-        } else if (outcome instanceof SchemaOutcome.Changed changed
-                && changed.late().stream().anyMatch(running.ids()::contains)) {
-            throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + TRUNCATE_REMEDY);
-        }
-    }
-
-    private static boolean hasDroppedColumns(Schema schema, List<TableId> tables) {
-        return tables.stream()
-                .flatMap(table -> schema.table(table).stream())
-                .anyMatch(table -> !DroppedColumn.readAll(table.properties()).isEmpty());
     }
 
     /**
@@ -731,22 +676,9 @@ public final class LocalRing implements AutoCloseable {
         var recorded = statements.recorded(selector, node);
         var selected = StatementSelector.parse(selector);
         if (recorded.isEmpty() && !running.ids().isEmpty() && selected.needsUserTable()) {
-            checkExists(selector, userTables(state()));
+            StatementSelector.checkExists(selector, state().schema());
         }
         return recorded;
-    }
-
-    private static List<TableId> userTables(Node.State state) {
-        return state.schema().metadata().stream()
-                .map(TableMetadata::id)
-                .filter(StatementSelector.parse("*")::matches)
-                .toList();
-    }
-
-    private static void checkExists(String selector, List<TableId> tables) {
-        if (tables.stream().noneMatch(StatementSelector.parse(selector)::matches)) {
-            throw new IllegalArgumentException("no table matches '" + selector + "'; the tables are " + tables);
-        }
     }
 
     /** Returns the rules for client requests, and the recorded statements. */

@@ -5,6 +5,9 @@ import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.schema.Schema;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -123,5 +126,20 @@ record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optiona
                 keyspace.map(access.keyspace()::equals).orElse(!SystemKeyspaceNames.ALL.contains(access.keyspace()));
         boolean matchesTable = table.map(access.table()::equals).orElse(true);
         return matchesVerb && matchesKeyspace && matchesTable;
+    }
+
+    static List<TableId> userTables(Schema schema) {
+        return schema.metadata().stream()
+                .map(TableMetadata::id)
+                .filter(parse("*")::matches)
+                .toList();
+    }
+
+    /** Throws {@link IllegalArgumentException} if the selector matches no user table. */
+    static void checkExists(String selector, Schema schema) {
+        var tables = userTables(schema);
+        if (tables.stream().noneMatch(parse(selector)::matches)) {
+            throw new IllegalArgumentException("no table matches '" + selector + "'; the tables are " + tables);
+        }
     }
 }
