@@ -14,7 +14,6 @@ import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.system.CqlClusterInfo;
-import io.ringsim.data.Amounts;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
@@ -46,7 +45,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -75,13 +73,10 @@ public final class LocalRing implements AutoCloseable {
     /** The cluster name of every ring. */
     public static final String CLUSTER = "RingSim";
 
-    /** Generations are seconds since 1970 in 32 bits, which overflow on 19 January 2038. */
-    private static final Instant CLOCK_MAX = Instant.parse("2038-01-01T00:00:00Z");
-
     private final RingLayout layout;
     private final HostSettings settings;
     private final LoopbackAddresses loopback;
-    private final SavedClockOffset clockOffset;
+    private final RingClock clock;
     private final RingFaults faults = new RingFaults();
     private final ActorSystem<RingHost.Command> system;
     private final RingHost host;
@@ -127,8 +122,8 @@ public final class LocalRing implements AutoCloseable {
         for (int number = 1; number <= lastNumber; number++) {
             addresses.put(idOf(number), freeAddress(loopback, number));
         }
-        this.clockOffset = new SavedClockOffset(disks);
-        var offset = clockOffset.read();
+        this.clock = new RingClock(disks);
+        var offset = clock.savedOffset();
         var guardian = parts.with(new Hooks()).hostBehavior(settings);
         this.system = ActorSystem.create(
                 Behaviors.setup(context -> {
@@ -591,18 +586,7 @@ public final class LocalRing implements AutoCloseable {
      * @throws IllegalArgumentException if the duration is negative, or the clock would reach the year 2038
      */
     public synchronized void advanceClock(Duration duration) {
-        if (duration.isNegative()) {
-            throw new IllegalArgumentException(
-                    "the clock only moves forward; use a positive duration, not " + Amounts.duration(duration));
-        }
-        var remaining = Duration.between(now(), CLOCK_MAX);
-        if (duration.compareTo(remaining) > 0) {
-            throw new IllegalArgumentException("the clock cannot pass " + CLOCK_MAX + "; advance it by at most "
-                    + Amounts.duration(remaining) + ", or start a new ring");
-        }
-        var offset = Clock.of(system).offset().plus(duration);
-        clockOffset.write(Collections.max(List.of(offset, Clock.of(system).timestampOffset())));
-        RealTime.setOffset(system, offset);
+        clock.advance(system, duration);
     }
 
     /**
