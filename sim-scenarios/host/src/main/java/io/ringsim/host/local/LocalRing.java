@@ -57,6 +57,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -67,6 +68,9 @@ import java.util.function.Function;
  * <p>Nodes are numbered from 1. A method that changes the ring returns when every running node has seen the change, and throws
  * {@link IllegalStateException} if that takes more than 30 seconds. An unknown number causes an {@link IllegalArgumentException}.
  * Paused and slow nodes catch up with the schema when they resume. Thread-safe: changes run one at a time.
+ *
+ * <p>This class starts, stops, adds and removes the nodes. It delegates to {@link RingFaults}, {@link RingWaits},
+ * {@link ScriptRunner}, {@link Truncation} and {@link RingClock}.
  */
 @RealWorld("serves real clients")
 public final class LocalRing implements AutoCloseable {
@@ -270,14 +274,12 @@ public final class LocalRing implements AutoCloseable {
     }
 
     private CompletableFuture<Operation.Outcome> whenStarted(NodeId node) {
-        return running.ask(system, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
+        return running.askAsync(system, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
     }
 
     /** Records a node as running if its start has completed. Otherwise stops the node, and throws the reason. */
     private void registerStarted(NodeId node, Operation.Outcome outcome) throws IOException {
-        var reply = running.<RingHost.Command, RingHost.Found>ask(
-                        system, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
-                .join();
+        RingHost.Found reply = running.ask(system, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
             // A node that cannot listen would otherwise keep running, and could not be restarted.
             join(host.node(node.value()).stop().outcome());
@@ -337,23 +339,19 @@ public final class LocalRing implements AutoCloseable {
 
     /** Stops a node gracefully. It flushes first, and keeps all its data. Does nothing if the node is not running. */
     public synchronized void stop(int number) {
-        var node = node(number);
-        if (running.ids().contains(node)) {
-            stopWith(node, replyTo -> new RingHost.StopNode(node, replyTo));
-        }
+        maybeStop(node(number), RingHost.StopNode::new);
     }
 
     /** Stops a node without a flush, as a power loss does. Does nothing if the node is not running. */
     public synchronized void crash(int number) {
-        var node = node(number);
-        if (running.ids().contains(node)) {
-            stopWith(node, replyTo -> new RingHost.CrashNode(node, replyTo));
-        }
+        maybeStop(node(number), RingHost.CrashNode::new);
     }
 
-    private void stopWith(NodeId node, Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
-        running.ids().remove(node);
-        var outcome = run(command);
+    private void maybeStop(NodeId node, BiFunction<NodeId, ActorRef<Operation.Outcome>, RingHost.Command> command) {
+        if (!running.remove(node)) {
+            return;
+        }
+        var outcome = run(replyTo -> command.apply(node, replyTo));
         RingWaits.awaitClosed(requireNonNull(addresses.get(node)));
         faults.delays().resume(node);
         awaitConvergence();
@@ -553,7 +551,7 @@ public final class LocalRing implements AutoCloseable {
         var node = node(number);
         operate(new Decommission(node, force));
         nodes.remove(node);
-        running.ids().remove(node);
+        running.remove(node);
         departed.add(node);
         faults.delays().resume(node);
         RingWaits.awaitClosed(requireNonNull(addresses.get(node)));

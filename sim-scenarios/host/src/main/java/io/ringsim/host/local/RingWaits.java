@@ -19,27 +19,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Blocks until the nodes of a {@link LocalRing} have seen a change. The caller must not change the ring meanwhile. */
+/**
+ * Blocks until the nodes of a {@link LocalRing} have seen a change. The caller must not change the ring meanwhile.
+ *
+ * @param servers a live view of the nodes' CQL servers
+ * @param departed a live view of the nodes that have left
+ */
 @RealWorld("polls in real time")
-final class RingWaits {
+record RingWaits(
+        RunningNodes running,
+        RingFaults faults,
+        Map<NodeId, ActorRef<CqlServer.Command>> servers,
+        List<NodeId> departed) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-
-    private final RunningNodes running;
-    private final RingFaults faults;
-    private final Map<NodeId, ActorRef<CqlServer.Command>> servers;
-    private final List<NodeId> departed;
-
-    /** Creates the waits. The map and the list are live views. */
-    RingWaits(
-            RunningNodes running,
-            RingFaults faults,
-            Map<NodeId, ActorRef<CqlServer.Command>> servers,
-            List<NodeId> departed) {
-        this.running = running;
-        this.faults = faults;
-        this.servers = servers;
-        this.departed = departed;
-    }
 
     /** Blocks until all running nodes and their CQL servers have seen all changes on their side of the partition. */
     void awaitConvergence() {
@@ -50,8 +42,7 @@ final class RingWaits {
         }
         awaitSides(Convergence::firstUnseenChange);
         for (var node : running.ids()) {
-            running.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
-                    .join();
+            running.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new);
         }
     }
 
@@ -63,9 +54,7 @@ final class RingWaits {
      * Describes how the running peers that a node's membership sees differ from the actual ones; empty if they match.
      */
     private Optional<String> pendingLiveness(NodeId node) {
-        var visiblePeers = running.<PartitionedMembership.Message, List<NodeId>>ask(
-                        faults.memberOf(node), TIMEOUT, PartitionedMembership.GetRunning::new)
-                .join();
+        List<NodeId> visiblePeers = running.ask(faults.memberOf(node), TIMEOUT, PartitionedMembership.GetRunning::new);
         var peers = running.ids().stream().filter(peer -> !peer.equals(node)).toList();
         return visiblePeers.equals(peers)
                 ? Optional.empty()

@@ -38,14 +38,18 @@ final class RunningNodes {
         actors.put(node, actor);
     }
 
-    /** Returns a live view of the running nodes, sorted by name. Removing an element records that the node has stopped. */
+    /** Records that a node has stopped, and returns whether it was running. */
+    boolean remove(NodeId node) {
+        return actors.remove(node) != null;
+    }
+
+    /** Returns a live view of the running nodes, sorted by name. */
     Set<NodeId> ids() {
         return actors.keySet();
     }
 
     Node.State stateOf(NodeId node) {
-        return this.<Node.Command, Node.State>ask(requireNonNull(actors.get(node)), TIMEOUT, Node.GetState::new)
-                .join();
+        return ask(requireNonNull(actors.get(node)), TIMEOUT, Node.GetState::new);
     }
 
     Node.State stateOfFirst() {
@@ -56,11 +60,16 @@ final class RunningNodes {
     <R> R askFirst(Duration timeout, Function<ActorRef<R>, Node.Command> request) {
         var first =
                 actors.values().stream().findFirst().orElseThrow(() -> new IllegalStateException("no node is running"));
-        return ask(first, timeout, request).join();
+        return ask(first, timeout, request);
+    }
+
+    /** Sends a request to an actor, and blocks until it replies. */
+    <C, R> R ask(RecipientRef<C> actor, Duration timeout, Function<ActorRef<R>, C> message) {
+        return askAsync(actor, timeout, message).join();
     }
 
     /** Akka's timeout does not fire once the actor system has terminated, so a later one of the JDK backs it up. */
-    <C, R> CompletableFuture<R> ask(RecipientRef<C> actor, Duration timeout, Function<ActorRef<R>, C> message) {
+    <C, R> CompletableFuture<R> askAsync(RecipientRef<C> actor, Duration timeout, Function<ActorRef<R>, C> message) {
         return Stages.direct(AskPattern.<C, R>ask(actor, message::apply, timeout, system.scheduler()))
                 .toCompletableFuture()
                 .orTimeout(timeout.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
