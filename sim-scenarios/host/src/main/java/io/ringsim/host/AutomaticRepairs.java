@@ -48,10 +48,8 @@ final class AutomaticRepairs {
         }
     }
 
+    private final HostComponents host;
     private final ActorContext<RingHost.Command> context;
-    private final HostSettings settings;
-    private final HostWiring wiring;
-    private final HostedNodes nodes;
     private final Optional<ActorRef<ClusterFollower.Command>> follower;
 
     /** The nodes whose repairs are scheduled. */
@@ -64,21 +62,19 @@ final class AutomaticRepairs {
     private final Map<NodeId, Damage> knownDamage = new TreeMap<>();
 
     AutomaticRepairs(HostComponents host, Optional<ActorRef<ClusterFollower.Command>> follower) {
+        this.host = host;
         this.context = host.context();
-        this.settings = host.settings();
-        this.wiring = host.wiring();
-        this.nodes = host.nodes();
         this.follower = follower;
     }
 
     /** Starts the scheduled repairs of a node that has become NORMAL for the first time, unless they are off. */
     void maybeSchedule(NodeId node) {
         var keys = context.getSystem().settings().config().getConfig(HostKeys.ROOT);
-        var schedule = RepairSchedule.of(keys, settings.tuning().engine().purgesAfterRepair());
+        var schedule = RepairSchedule.of(keys, host.settings().tuning().engine().purgesAfterRepair());
         if (schedule.isEmpty() || schedules.putIfAbsent(node, schedule.get()) != null) {
             return;
         }
-        var unrepaired = wiring.unrepairedTimes(node).values().stream().max(Comparator.naturalOrder());
+        var unrepaired = host.wiring().unrepairedTimes(node).values().stream().max(Comparator.naturalOrder());
         var now = Clock.of(context.getSystem()).instant();
         var delay = schedule.get().firstDelay(node.value(), now, unrepaired.orElse(Duration.ZERO));
         follower.ifPresentOrElse(
@@ -92,7 +88,7 @@ final class AutomaticRepairs {
         schedules.forEach((node, schedule) -> {
             var store = stores.get(node);
             if (store != null) {
-                nodes.state(node).ifPresent(state -> onSample(state, store, schedule));
+                host.nodes().state(node).ifPresent(state -> onSample(state, store, schedule));
             }
         });
     }

@@ -2,12 +2,10 @@ package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
-import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.HostActor.CancellationEnded;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.Operate;
-import io.ringsim.host.follow.Following;
 import io.ringsim.host.topology.HostJoin;
 import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation;
@@ -33,15 +31,10 @@ final class NodeJoins {
     /** Control characters and unpaired surrogates, which the file of added nodes cannot store. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
 
+    private final HostComponents host;
     private final ActorContext<Command> context;
-    private final HostSettings settings;
     private final NodeStartup startup;
-    private final ClusterLayer layer;
-    private final HostWiring wiring;
     private final HostedNodes nodes;
-    private final Optional<Following> following;
-    private final boolean isEmbedded;
-    private final CqlPorts cqlPorts;
     private final NodeLauncher launcher;
     private final NodeOperations operations;
 
@@ -49,15 +42,10 @@ final class NodeJoins {
     private @Nullable ActorRef<HostJoin.Command> joinActor;
 
     NodeJoins(HostComponents host, NodeLauncher launcher, NodeOperations operations) {
+        this.host = host;
         this.context = host.context();
-        this.settings = host.settings();
         this.startup = host.startup();
-        this.layer = host.layer();
-        this.wiring = host.wiring();
         this.nodes = host.nodes();
-        this.following = host.following();
-        this.isEmbedded = host.isEmbedded();
-        this.cqlPorts = host.cqlPorts();
         this.launcher = launcher;
         this.operations = operations;
     }
@@ -76,10 +64,15 @@ final class NodeJoins {
         }
 
         var owner = context.messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
-        var observer = following.map(
-                rules -> new ClusterObserver(context.getSystem(), settings, rules, layer.hosts(), startup::locationOf));
+        var observer = host.following()
+                .map(rules -> new ClusterObserver(
+                        context.getSystem(),
+                        host.settings(),
+                        rules,
+                        host.layer().hosts(),
+                        startup::locationOf));
         var setup = new HostJoin.Setup(
-                settings.joining().retry(), observer.map(cluster -> cluster::observe), isEmbedded, owner);
+                host.settings().joining().retry(), observer.map(cluster -> cluster::observe), host.isEmbedded(), owner);
         joinActor = context.spawn(HostJoin.create(candidates, setup), "ring-join");
         context.watch(joinActor);
     }
@@ -125,7 +118,7 @@ final class NodeJoins {
     /** Returns why a running host refuses a request to join a node, or empty if it accepts the request. */
     private Optional<String> rejectionReason(JoinRequest request) {
         var node = request.node();
-        var partitioner = settings.ring().partitioner();
+        var partitioner = host.settings().ring().partitioner();
         if (!request.tokens().stream().allMatch(partitioner::owns)) {
             return Optional.of("the tokens of " + node + " are not those of the ring's " + partitioner.name());
         } else if (UNPRINTABLE.matcher(request.location().toString()).find()) {
@@ -135,14 +128,14 @@ final class NodeJoins {
             return startup.addedRequestOf(node)
                     .filter(first -> first.kind() != request.kind())
                     .map(first -> node + " was created for a " + first.name() + "; repeat that, or use another name");
-        } else if (following.isPresent()) {
+        } else if (host.following().isPresent()) {
             return Optional.of("follow-cluster needs one node per member; start another member instead");
         } else if (isNameInUse(node)) {
             return Optional.of("the ring already has a node " + node + "; use another name");
         } else if (!NODE_NAME.matcher(node.value()).matches()) {
             return Optional.of("the name " + node
                     + " must consist of letters, digits, '.', '_' and '-', at most 128, and end in a number");
-        } else if (cqlPorts.isPortOutOfRange(node)) {
+        } else if (host.cqlPorts().isPortOutOfRange(node)) {
             return Optional.of("the number of " + node + " is too large for a CQL port");
         }
         return Optional.empty();
@@ -150,7 +143,7 @@ final class NodeJoins {
 
     private boolean isNameInUse(NodeId node) {
         return nodes.ringView().filter(view -> view.knows(node)).isPresent()
-                || layer.endpoints().stream()
+                || host.layer().endpoints().stream()
                         .anyMatch(endpoint -> endpoint.node().equals(node)
                                 && !endpoint.status().hasLeft());
     }
@@ -173,12 +166,12 @@ final class NodeJoins {
             return;
         }
         var self = context.getSelf();
-        var delay = settings.tuning().operations().ringDelay();
+        var delay = host.settings().tuning().operations().ringDelay();
         context.spawnAnonymous(JoinCancellation.create(new JoinCancellation.Setup(
                 command.node(),
                 self,
-                layer,
-                wiring,
+                host.layer(),
+                host.wiring(),
                 delay,
                 outcome -> self.tell(new CancellationEnded(command, outcome)))));
     }

@@ -9,8 +9,6 @@ import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CrashNode;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.disk.DirectoryKeeper;
-import io.ringsim.host.disk.HostDisks;
-import io.ringsim.host.follow.Following;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Operation;
@@ -34,17 +32,10 @@ final class NodeLauncher {
 
     private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(1);
 
+    private final HostComponents host;
     private final ActorContext<Command> context;
-    private final HostSettings settings;
-    private final HostDisks disks;
-    private final NodeStartup startup;
     private final HostWiring wiring;
-    private final NodeHooks hooks;
     private final HostedNodes nodes;
-    private final PendingReplies replies;
-    private final CqlPorts cqlPorts;
-    private final Optional<Following> following;
-    private final boolean isEmbedded;
     private final DirectoryKeeper directories;
     private final FoundingNodes foundingNodes;
 
@@ -52,17 +43,10 @@ final class NodeLauncher {
     private final Set<NodeId> awaitingDirectories = new TreeSet<>();
 
     NodeLauncher(HostComponents host, DirectoryKeeper directories, FoundingNodes foundingNodes) {
+        this.host = host;
         this.context = host.context();
-        this.settings = host.settings();
-        this.disks = host.disks();
-        this.startup = host.startup();
         this.wiring = host.wiring();
-        this.hooks = host.hooks();
         this.nodes = host.nodes();
-        this.replies = host.replies();
-        this.cqlPorts = host.cqlPorts();
-        this.following = host.following();
-        this.isEmbedded = host.isEmbedded();
         this.directories = directories;
         this.foundingNodes = foundingNodes;
     }
@@ -78,35 +62,39 @@ final class NodeLauncher {
             awaitingDirectories.add(node);
             directories.prepare(node);
             awaitingDirectories.remove(node);
-            if (following.isPresent() && foundingNodes.deleteIfLeft(node)) {
+            if (host.following().isPresent() && foundingNodes.deleteIfLeft(node)) {
                 context.getLog()
                         .warn(
                                 "{} is no longer a member of the ring, so it has deleted its data and joins as a new node",
                                 node);
             }
-            Inventory.create(disks.of(node).disk());
+            Inventory.create(host.disks().of(node).disk());
             var founding = foundingNodes.prepareStart(node);
-            boolean isEmbeddedInCluster = isEmbedded && HostLinks.hasArtery(context.getSystem());
+            boolean isEmbeddedInCluster = host.isEmbedded() && HostLinks.hasArtery(context.getSystem());
             if (isEmbeddedInCluster && !foundingNodes.isMember(node)) {
                 checkPlacement();
             }
 
             wiring.prepareLaunch(
-                    context.getSystem(), node, startup.joinRequestOf(node).tokens(), startup.tokenOrigin(node));
-            var nodeSettings = startup.settingsOf(node);
+                    context.getSystem(),
+                    node,
+                    host.startup().joinRequestOf(node).tokens(),
+                    host.startup().tokenOrigin(node));
+            var nodeSettings = host.startup().settingsOf(node);
             spawn(node, founding.map(nodeSettings::withFounding).orElse(nodeSettings));
         } catch (IOException failed) {
             context.getLog().error("{} cannot start: {}", node, failed.getMessage());
             nodes.recordStartFailure(node, String.valueOf(failed.getMessage()));
-            hooks.onStopped(node, Optional.of(String.valueOf(failed.getMessage())));
+            host.hooks().onStopped(node, Optional.of(String.valueOf(failed.getMessage())));
         }
     }
 
     /** Throws if a new node would give this member two replicas of a range. */
     private void checkPlacement() throws IOException {
         var system = context.getSystem();
-        int memberCount = MemberPlacement.storingMembers(system, settings).size();
-        var refusal = MemberPlacement.refusalReason(system, settings, memberCount);
+        int memberCount =
+                MemberPlacement.storingMembers(system, host.settings()).size();
+        var refusal = MemberPlacement.refusalReason(system, host.settings(), memberCount);
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
@@ -114,10 +102,10 @@ final class NodeLauncher {
 
     private void spawn(NodeId node, NodeSettings nodeSettings) {
         var watcher = context.messageAdapter(Node.Event.class, NodeEvent::new);
-        var actor = context.spawn(hooks.node(nodeSettings, wiring, watcher), node.value());
+        var actor = context.spawn(host.hooks().node(nodeSettings, wiring, watcher), node.value());
         context.watch(actor);
         nodes.recordStarted(node, actor);
-        replies.clearFlushFailure(node);
+        host.replies().clearFlushFailure(node);
         actor.tell(new Node.Watch(context.messageAdapter(Node.State.class, NodeStateChanged::new)));
     }
 
@@ -141,8 +129,8 @@ final class NodeLauncher {
             replyTo.tell(new Operation.Refused(nodes.unavailableReason(node)));
             return false;
         }
-        replies.awaitStop(node, replyTo);
-        cqlPorts.close(node);
+        host.replies().awaitStop(node, replyTo);
+        host.cqlPorts().close(node);
         return true;
     }
 
@@ -162,14 +150,14 @@ final class NodeLauncher {
      * because it completes on a JDK thread, which a simulation does not control.
      */
     private static Behavior<Maintenance.Result> flushRelay(
-            ActorRef<Command> host,
+            ActorRef<Command> replyTo,
             ActorRef<LocalStore.Command> store,
             Function<Maintenance.Result, Flushed> toMessage) {
         return Behaviors.setup(context -> {
             context.setReceiveTimeout(FLUSH_TIMEOUT, new Maintenance.Failed("the flush timed out"));
             store.tell(new Maintenance.Flush(context.getSelf(), /* isDrain= */ true));
             return Behaviors.receiveMessage(result -> {
-                host.tell(toMessage.apply(result));
+                replyTo.tell(toMessage.apply(result));
                 return Behaviors.stopped();
             });
         });
@@ -179,7 +167,7 @@ final class NodeLauncher {
         // The node may have crashed and restarted during the flush.
         if (nodes.actor(flushed.node()).equals(Optional.of(flushed.actor()))) {
             if (flushed.maintenanceResult() instanceof Maintenance.Failed failed) {
-                replies.recordFlushFailure(flushed.node(), failed.reason());
+                host.replies().recordFlushFailure(flushed.node(), failed.reason());
             }
             context.stop(flushed.actor());
         }
@@ -193,7 +181,7 @@ final class NodeLauncher {
      * for the directory of a new host. An embedded host fails instead.
      */
     void onDirectoriesUnusable(String refusal) {
-        var reason = refusal + (isEmbedded ? "" : ".\nThe node starts again once the directories are back");
+        var reason = refusal + (host.isEmbedded() ? "" : ".\nThe node starts again once the directories are back");
         for (var node : nodes.runningNodes()) {
             context.getLog().error("{} stops: {}", node, reason);
             nodes.setProblem(node, Optional.of(reason));
