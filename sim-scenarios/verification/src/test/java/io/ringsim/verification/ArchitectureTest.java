@@ -332,9 +332,7 @@ class ArchitectureTest {
 
     /** Messages that a package ignores on purpose, although it handles other messages of the same protocol. */
     private static final String LEFT_ALONE = """
-        host: Node$StreamedForPeer Operation$Checkpoint Operation$Streaming
         host: Membership$DiscoveryCompleted Membership$PeersUp Membership$PeersDown Membership$GenerationRaised
-        host.local: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         gossip.cassandra: GossipMessage$Echo GossipMessage$EchoReply
         gossip.simulated: ClusterMessage$Heartbeat ClusterMessage$HeartbeatReply
         node: Membership$EndpointRemoved

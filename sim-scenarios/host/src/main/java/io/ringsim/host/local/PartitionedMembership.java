@@ -102,7 +102,7 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
                 withheld.remove(removed.node());
                 publish(event);
             }
-            default -> publish(event);
+            case Membership.DiscoveryCompleted _, Membership.GenerationRaised _ -> publish(event);
         }
         return this;
     }
