@@ -33,6 +33,7 @@ final class NodeJoins {
 
     private final HostComponents host;
     private final ActorContext<Command> context;
+    private final HostSettings settings;
     private final NodeStartup startup;
     private final HostedNodes nodes;
     private final NodeLauncher launcher;
@@ -44,6 +45,7 @@ final class NodeJoins {
     NodeJoins(HostComponents host, NodeLauncher launcher, NodeOperations operations) {
         this.host = host;
         this.context = host.context();
+        this.settings = host.settings();
         this.startup = host.startup();
         this.nodes = host.nodes();
         this.launcher = launcher;
@@ -66,13 +68,9 @@ final class NodeJoins {
         var owner = context.messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
         var observer = host.following()
                 .map(rules -> new ClusterObserver(
-                        context.getSystem(),
-                        host.settings(),
-                        rules,
-                        host.layer().hosts(),
-                        startup::locationOf));
+                        context.getSystem(), settings, rules, host.layer().hosts(), startup::locationOf));
         var setup = new HostJoin.Setup(
-                host.settings().joining().retry(), observer.map(cluster -> cluster::observe), host.isEmbedded(), owner);
+                settings.joining().retry(), observer.map(cluster -> cluster::observe), host.isEmbedded(), owner);
         joinActor = context.spawn(HostJoin.create(candidates, setup), "ring-join");
         context.watch(joinActor);
     }
@@ -118,7 +116,7 @@ final class NodeJoins {
     /** Returns why a running host refuses a request to join a node, or empty if it accepts the request. */
     private Optional<String> rejectionReason(JoinRequest request) {
         var node = request.node();
-        var partitioner = host.settings().ring().partitioner();
+        var partitioner = settings.ring().partitioner();
         if (!request.tokens().stream().allMatch(partitioner::owns)) {
             return Optional.of("the tokens of " + node + " are not those of the ring's " + partitioner.name());
         } else if (UNPRINTABLE.matcher(request.location().toString()).find()) {
@@ -166,7 +164,7 @@ final class NodeJoins {
             return;
         }
         var self = context.getSelf();
-        var delay = host.settings().tuning().operations().ringDelay();
+        var delay = settings.tuning().operations().ringDelay();
         context.spawnAnonymous(JoinCancellation.create(new JoinCancellation.Setup(
                 command.node(),
                 self,

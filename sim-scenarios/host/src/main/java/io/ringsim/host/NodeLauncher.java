@@ -34,6 +34,7 @@ final class NodeLauncher {
 
     private final HostComponents host;
     private final ActorContext<Command> context;
+    private final NodeStartup startup;
     private final HostWiring wiring;
     private final HostedNodes nodes;
     private final DirectoryKeeper directories;
@@ -45,6 +46,7 @@ final class NodeLauncher {
     NodeLauncher(HostComponents host, DirectoryKeeper directories, FoundingNodes foundingNodes) {
         this.host = host;
         this.context = host.context();
+        this.startup = host.startup();
         this.wiring = host.wiring();
         this.nodes = host.nodes();
         this.directories = directories;
@@ -76,11 +78,8 @@ final class NodeLauncher {
             }
 
             wiring.prepareLaunch(
-                    context.getSystem(),
-                    node,
-                    host.startup().joinRequestOf(node).tokens(),
-                    host.startup().tokenOrigin(node));
-            var nodeSettings = host.startup().settingsOf(node);
+                    context.getSystem(), node, startup.joinRequestOf(node).tokens(), startup.tokenOrigin(node));
+            var nodeSettings = startup.settingsOf(node);
             spawn(node, founding.map(nodeSettings::withFounding).orElse(nodeSettings));
         } catch (IOException failed) {
             context.getLog().error("{} cannot start: {}", node, failed.getMessage());
