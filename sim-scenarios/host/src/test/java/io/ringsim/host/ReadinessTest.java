@@ -116,6 +116,14 @@ class ReadinessTest {
     }
 
     @Test
+    void aLineHasTheModeOfItsNodeAndNodetoolsWordForIt() {
+        var line = ring(3, List.of()).lines().getFirst();
+
+        assertThat(line.mode()).isEqualTo(Mode.NORMAL);
+        assertThat(line.stateText()).isEqualTo("Normal");
+    }
+
+    @Test
     void aDrainedMemberIsDownAndItsHostIsNotReady() {
         var ring = new LiveRing(
                 Partitioner.MURMUR3,
