@@ -76,7 +76,8 @@ final class RingOperations {
         var starts = ring.starts();
         boolean isPartOfStart = node.mode() == Mode.STARTING && node.isIdle();
         if (!node.hasBeenNormal()) {
-            node.beginJoin(request, /* isNewMember= */ node.hasLostDisk() && !starts.isMemberForPeers(node));
+            boolean isNewMember = node.hasLostDisk() && !starts.isMemberForPeers(node);
+            node.place().beginJoin(request, isNewMember, node.disk()::stage);
             if (starts.optionsOf(node.id()).has(NodeOptions.Option.WRITE_SURVEY)) {
                 operation.markSurvey();
             }
@@ -194,7 +195,7 @@ final class RingOperations {
     void end(TrackedOperation operation, Outcome outcome) {
         if (unfinished.remove(operation) != null) {
             operation.end(withKnownCause(outcome, operation.startedAt()), ring.now());
-            operation.evictedNode().flatMap(ring::find).ifPresent(RunningNode::markEvicted);
+            operation.evictedNode().flatMap(ring::find).map(RunningNode::place).ifPresent(NodePlace::markEvicted);
         }
     }
 

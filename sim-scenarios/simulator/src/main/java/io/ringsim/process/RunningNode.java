@@ -23,8 +23,6 @@ import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Decommission;
-import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.resource.QueueDelay;
@@ -35,7 +33,6 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
-import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.Recovery;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
@@ -76,6 +73,7 @@ public final class RunningNode implements NodeInspector {
     private final RunningRing ring;
     private final NodeId id;
     private final Location location;
+    private final NodePlace place;
     private final NodeCpu cpu;
     private final RewriteSteps rewriteSteps;
     private final PeerLiveness peers;
@@ -98,14 +96,7 @@ public final class RunningNode implements NodeInspector {
     private boolean hasExited;
     private boolean isRestartPending;
 
-    // The node's place in the ring. After the node has left, hasJoined stays true, but isMember is false.
-    private List<Token> tokens;
-    private boolean hasJoined;
-    private boolean isMember;
-    private boolean isEvicted;
     private @Nullable TrackedOperation operation;
-    private @Nullable NodeId replacedNode;
-    private @Nullable Request unfinishedJoin;
 
     // The current or last process.
     private @Nullable ActorRef<Node.Command> process;
@@ -132,7 +123,7 @@ public final class RunningNode implements NodeInspector {
         this.ring = ring;
         this.id = id;
         this.location = location;
-        this.tokens = List.copyOf(tokens);
+        this.place = new NodePlace(tokens);
         this.disk = disk;
         this.rewriteSteps = new RewriteSteps(ring, this);
         this.peers = new PeerLiveness(
@@ -153,7 +144,7 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public List<Token> tokens() {
-        return tokens;
+        return place.tokens();
     }
 
     @Override
@@ -187,7 +178,7 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public TrackedOperation bootstrap() {
-        return operate(new Bootstrap(id, location, tokens));
+        return operate(new Bootstrap(id, location, tokens()));
     }
 
     /**
@@ -204,13 +195,7 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public Request resumeRequest() {
-        if (mode == Mode.LEAVING) {
-            return new Decommission(id, /* force= */ false);
-        }
-        if (tokens.isEmpty() && unfinishedJoin != null) {
-            return unfinishedJoin; // the node has yet to allocate its tokens
-        }
-        return replacedNode == null ? new Bootstrap(id, location, tokens) : new Replace(id, replacedNode, location);
+        return place.resumeRequest(id, location, mode);
     }
 
     /**
@@ -219,12 +204,7 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public TrackedOperation operate(Request request) {
-        if (request instanceof Replace replace) {
-            replacedNode = replace.replaced();
-            ring.find(replacedNode).ifPresent(dead -> tokens = dead.tokens());
-        } else if (request instanceof Bootstrap) {
-            replacedNode = null;
-        }
+        place.onRequested(request, node -> ring.find(node).map(RunningNode::tokens));
         return ring.operationTracker().start(this, request);
     }
 
@@ -602,7 +582,7 @@ public final class RunningNode implements NodeInspector {
                 ? StartupLog.discarding()
                 : StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
         incarnation = new Incarnation(incarnation.number + 1, startupLog);
-        boolean mustSettle = hasJoined && !ring.hasHosts();
+        boolean mustSettle = place.hasJoined() && !ring.hasHosts();
         peers.reset(mustSettle);
         return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + incarnation.number; // a valid actor name
     }
@@ -653,17 +633,10 @@ public final class RunningNode implements NodeInspector {
             ring.starts().onFirstMode(this, next);
         }
         mode = next;
+        place.onModeChanged(next);
         if (next == Mode.NORMAL) {
-            hasJoined = true;
             incarnation.hasBeenNormal = true;
-            isMember = true;
             hasLostDisk = false;
-            unfinishedJoin = null;
-        } else if (next.hasLeft()) {
-            isMember = false;
-        }
-        if (next == Mode.JOINING) {
-            isEvicted = false;
         }
         maybeReportClientServer("accepts simulated clients");
     }
@@ -719,35 +692,33 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public boolean isPresent() {
-        return !isEvicted && mode != Mode.DECOMMISSIONED;
+        return place.isPresent(mode);
     }
 
     @Override
     public boolean ownsTokens() {
-        return hasJoined && isPresent();
+        return place.hasJoined() && isPresent();
     }
 
     /** Records the tokens that the node owns or will bootstrap with. */
     public void setTokens(List<Token> newTokens) {
-        tokens = List.copyOf(newTokens);
+        place.setTokens(newTokens);
     }
 
     /** {@return whether the node's attempt to join has ended, and no peer sees its tokens any more} */
     public boolean hasAbandonedJoin() {
         boolean hasAttemptEnded = operation != null && operation.isDone();
         boolean announcesTokens = mode == Mode.JOINING && isRunning();
-        return !hasJoined && hasAttemptEnded && !announcesTokens;
+        return !place.hasJoined() && hasAttemptEnded && !announcesTokens;
     }
 
     @Override
     public boolean isMember() {
-        return isMember && !isEvicted;
+        return place.isMember();
     }
 
-    /** Records that the node has been removed or replaced, which the node itself may never learn. */
-    void markEvicted() {
-        isMember = false;
-        isEvicted = true;
+    NodePlace place() {
+        return place;
     }
 
     void setOperation(TrackedOperation next) {
@@ -759,25 +730,9 @@ public final class RunningNode implements NodeInspector {
         return operation == null || operation.isDone();
     }
 
-    /**
-     * Records the join that the node has been started for.
-     *
-     * @param isNewMember whether neither the ring nor the node's disk has an earlier membership of this name
-     */
-    void beginJoin(Request request, boolean isNewMember) {
-        unfinishedJoin = request;
-        if (isNewMember && request.deadNode().isEmpty() && disk.stage() == NodeRecord.Stage.NEEDS_BOOTSTRAP) {
-            tokens = ((JoinRequest) request).tokens();
-            replacedNode = null;
-            hasJoined = false;
-            isMember = false;
-            isEvicted = false;
-        }
-    }
-
     /** Returns whether the node has left the ring or was removed, and has an empty disk with which it can join again. */
     public boolean mayRejoin() {
-        return hasJoined && hasLostDisk && !isMember();
+        return place.hasJoined() && hasLostDisk && !isMember();
     }
 
     /**
@@ -803,7 +758,7 @@ public final class RunningNode implements NodeInspector {
 
     /** {@return the join that the node has been started for, until the node has completed it} */
     public Optional<Request> unfinishedJoin() {
-        return Optional.ofNullable(unfinishedJoin);
+        return place.unfinishedJoin();
     }
 
     @Override
