@@ -47,7 +47,7 @@ final class BatchCoordinator {
             List<NodeId> batchlogNodes,
             int batchlogResponses,
             ConsistencyLevel level,
-            Coordinator.RingSnapshot ring,
+            RingSnapshot ring,
             Replicas replicas,
             Duration timeout,
             WaitingClient<WriteOutcome> client,

@@ -45,7 +45,7 @@ final class ClientReads {
     }
 
     /** Starts a background read repair that includes the replicas that the client's read did not contact. */
-    private void maybeStartBackgroundRepair(ReadRound round, ReadPlan clientPlan, Coordinator.RingSnapshot ring) {
+    private void maybeStartBackgroundRepair(ReadRound round, ReadPlan clientPlan, RingSnapshot ring) {
         boolean isLocal = setup.settings().readRepair().isLocal();
         var localDatacenter = ring.view().location(setup.self()).datacenter();
         var plan = clientPlan.contactingAll(replica ->
@@ -58,7 +58,7 @@ final class ClientReads {
     private void startRead(
             ReadRound round,
             ReadPlan plan,
-            Coordinator.RingSnapshot ring,
+            RingSnapshot ring,
             ConsistencyLevel assertedLevel,
             Optional<ReadCoordinator.Speculation> speculation,
             WaitingClient<ReadOutcome> client) {

@@ -115,7 +115,7 @@ final class ClientRequests {
     }
 
     /** Tells the reads in flight which peers are down, so that they ask other replicas. */
-    void onPeersDown(Coordinator.RingSnapshot ring) {
+    void onPeersDown(RingSnapshot ring) {
         var down = new ReadCoordinator.PeersDown(
                 node -> !node.equals(setup.self()) && !ring.up().contains(node));
         inFlight.values().stream()

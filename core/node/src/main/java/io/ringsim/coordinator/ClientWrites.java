@@ -59,7 +59,7 @@ final class ClientWrites {
             Mutation mutation,
             WriteType type,
             ConsistencyLevel level,
-            Coordinator.RingSnapshot ring,
+            RingSnapshot ring,
             WaitingClient<WriteOutcome> client) {
         var rejection = requests.planner().rejection(mutation, ring);
         if (rejection.isPresent()) {
@@ -104,7 +104,7 @@ final class ClientWrites {
     }
 
     /** Returns the rejection of a write that depends on its hints, if those of a replica have reached their size limit. */
-    private Optional<NotCoordinated> hintOverload(Mutation write, Coordinator.RingSnapshot ring) {
+    private Optional<NotCoordinated> hintOverload(Mutation write, RingSnapshot ring) {
         var full = setup.budgets().fullOfHints();
         if (full.isEmpty() || !ring.dependsOnHints(write, setup.self())) {
             return Optional.empty();
@@ -117,8 +117,7 @@ final class ClientWrites {
                         + " have reached their size limit; restore its links, or use another node")));
     }
 
-    private Optional<? extends WriteOutcome> writeRejection(
-            Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    private Optional<? extends WriteOutcome> writeRejection(Mutation write, ConsistencyLevel level, RingSnapshot ring) {
         var rejection = requests.planner().writeRejection(write, level, ring);
         return rejection.isPresent() ? rejection : hintOverload(write, ring);
     }
@@ -155,7 +154,7 @@ final class ClientWrites {
      * than the gc grace period of its tables is skipped, because it could resurrect deleted data. So are updates to
      * tables that were dropped or truncated. A departing node cannot wait for replicas, and stores hints for all.
      */
-    void replayBatchlog(Coordinator.Replay replay, Coordinator.RingSnapshot ring) {
+    void replayBatchlog(Coordinator.Replay replay, RingSnapshot ring) {
         var client = requests.<WriteOutcome>internalClient(RequestListener.Kind.WRITE, replay.replyTo());
         var schema = requests.planner().schema();
         if (Incarnations.tablesOf(replay.write()).stream().anyMatch(schema::isBehind)) {
@@ -178,7 +177,7 @@ final class ClientWrites {
         replayWrite(write, ring, client);
     }
 
-    private void replayWrite(Mutation write, Coordinator.RingSnapshot ring, WaitingClient<WriteOutcome> client) {
+    private void replayWrite(Mutation write, RingSnapshot ring, WaitingClient<WriteOutcome> client) {
         var planner = requests.planner();
         var allReplicas = planner.planForAllReplicas(write, ring);
         boolean handsOffAsHints =
@@ -212,7 +211,7 @@ final class ClientWrites {
     }
 
     /** Returns the sink for the hints of a mutation, or empty if hinted handoff is disabled. */
-    private Optional<HintSink> hintSink(Mutation mutation, Supplier<Coordinator.RingSnapshot> plannedRing) {
+    private Optional<HintSink> hintSink(Mutation mutation, Supplier<RingSnapshot> plannedRing) {
         if (hints.isEmpty() || !setup.settings().hints().isEnabled()) {
             return Optional.empty();
         }
@@ -396,7 +395,7 @@ final class ClientWrites {
     /**
      * Stores a hint for each natural and pending replica. The hints actor runs {@code onStored} when all are on disk.
      */
-    private void hintAll(Mutation write, WritePlan plan, Coordinator.RingSnapshot ring, Runnable onStored) {
+    private void hintAll(Mutation write, WritePlan plan, RingSnapshot ring, Runnable onStored) {
         Probe.BATCH_HANDED_OFF.reach();
         var unstored = new TreeSet<>(plan.natural());
         unstored.addAll(plan.pending());

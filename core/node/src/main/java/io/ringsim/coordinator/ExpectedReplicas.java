@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * The replicas of a key and the responses that a consistency level needs from them, as assertions expect them. Both are
  * computed from the ring alone. This class must share no code with the request plans, because it checks those plans.
  */
-record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
+record ExpectedReplicas(RingSnapshot ring, TableId table, Key key) {
     private static final String ALL_DATACENTERS = "";
 
     /**
@@ -39,7 +39,7 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
         WRITE
     }
 
-    static ExpectedReplicas of(Coordinator.RingSnapshot ring, Mutation write) {
+    static ExpectedReplicas of(RingSnapshot ring, Mutation write) {
         return new ExpectedReplicas(ring, write.updates().get(0).table(), write.key());
     }
 

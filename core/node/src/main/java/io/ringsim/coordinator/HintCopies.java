@@ -1,6 +1,5 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.coordinator.Coordinator.RingSnapshot;
 import io.ringsim.data.Mutation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;

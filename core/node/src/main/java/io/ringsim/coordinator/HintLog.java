@@ -75,7 +75,7 @@ final class HintLog {
     private final Coordinator.Setup setup;
 
     /** The ring for whose replicas the restored hints have copies. */
-    private final Coordinator.RingSnapshot restoredFor;
+    private final RingSnapshot restoredFor;
 
     private final DiscardLog discards;
     private final BiPredicate<HintSegment, PeerTable.Id> mayDelete;
@@ -119,7 +119,7 @@ final class HintLog {
     HintLog(
             ActorContext<Hints.Command> context,
             Coordinator.Setup setup,
-            Coordinator.RingSnapshot restoredFor,
+            RingSnapshot restoredFor,
             DiscardLog discards,
             BiPredicate<HintSegment, PeerTable.Id> mayDelete,
             long firstNumber) {
@@ -199,7 +199,7 @@ final class HintLog {
      * <p>The size limit does not apply to a write that depends on its hints. The coordinator rejects such writes at the
      * limit, so only those in progress exceed it.
      */
-    HintSegment append(long number, Mutation mutation, List<NodeId> replicas, Coordinator.RingSnapshot targetRing) {
+    HintSegment append(long number, Mutation mutation, List<NodeId> replicas, RingSnapshot targetRing) {
         if (openSegment == null || openSegment.heapBytes() >= SEGMENT_BYTES) {
             openSegment = new HintSegment(number, targetRing);
             segments.put(number, openSegment);

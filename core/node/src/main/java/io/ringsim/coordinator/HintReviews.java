@@ -1,7 +1,6 @@
 package io.ringsim.coordinator;
 
 import io.ringsim.client.RequestListener.Discard;
-import io.ringsim.coordinator.Coordinator.RingSnapshot;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Mutation;
 import io.ringsim.probe.Assertion;

@@ -72,14 +72,14 @@ final class HintSegment {
     private final SortedMap<PeerTable.Id, Runnable> acknowledgements = new TreeMap<>();
 
     private final SortedMap<NodeId, Integer> failedDeliveries = new TreeMap<>();
-    private Coordinator.RingSnapshot reviewedRing;
+    private RingSnapshot reviewedRing;
 
     /** The number of writes to the table that the store has not answered. */
     private int writesInFlight;
 
     private int failedReads;
 
-    HintSegment(long id, Coordinator.RingSnapshot reviewedRing) {
+    HintSegment(long id, RingSnapshot reviewedRing) {
         this.id = id;
         this.reviewedRing = reviewedRing;
     }
@@ -248,12 +248,12 @@ final class HintSegment {
     }
 
     /** Returns the ring of the last review or, before any review, the ring that the segment was created with. */
-    Coordinator.RingSnapshot reviewedRing() {
+    RingSnapshot reviewedRing() {
         return reviewedRing;
     }
 
     /** Records that the new replicas of the given ring have copies of the hints. */
-    void markReviewed(Coordinator.RingSnapshot ring) {
+    void markReviewed(RingSnapshot ring) {
         reviewedRing = ring;
     }
 }

@@ -11,7 +11,6 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener.Discard;
 import io.ringsim.client.WriteOutcome;
-import io.ringsim.coordinator.Coordinator.RingSnapshot;
 import io.ringsim.data.Mutation;
 import io.ringsim.network.MemoryBudget;
 import io.ringsim.probe.Probe;

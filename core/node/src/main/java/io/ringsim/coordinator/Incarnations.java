@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * @param nowSeconds returns the creation time for the writes that have none yet, in seconds since the epoch
  */
 record Incarnations(Schema schema, boolean resolvesNames, LongSupplier nowSeconds) {
-    Coordinator.ClientRequest bind(Coordinator.ClientRequest request, Coordinator.RingSnapshot ring) {
+    Coordinator.ClientRequest bind(Coordinator.ClientRequest request, RingSnapshot ring) {
         if (request instanceof Coordinator.Write write) {
             return new Coordinator.Write(bind(write.mutation()), write.level(), ring, write.replyTo());
         } else if (request instanceof Coordinator.Read read) {

@@ -70,7 +70,7 @@ public final class KeyRequests {
         boolean isSelectedBy(RangeQuery query);
 
         /** Called when a coordinator receives a client's request, other than a range read. */
-        void onRequest(NodeId coordinator, Request request, Optional<Partition> update, Coordinator.RingSnapshot ring);
+        void onRequest(NodeId coordinator, Request request, Optional<Partition> update, RingSnapshot ring);
 
         /**
          * Called when a coordinator responds to a client.

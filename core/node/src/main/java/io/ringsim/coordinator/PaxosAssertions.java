@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /** Records the responses to a {@link PaxosCoordinator}, and asserts that they justify each of its steps. */
 final class PaxosAssertions {
     private final PaxosCoordinator.Setup setup;
-    private final Supplier<Coordinator.RingSnapshot> ring;
+    private final Supplier<RingSnapshot> ring;
     private final ExpectedReplicas.Level level;
     private final List<Replicas.Answered> responses = new ArrayList<>();
     /** The node's epoch when the last response arrived. */
@@ -36,7 +36,7 @@ final class PaxosAssertions {
     private Optional<Ballot> proposedBallot = Optional.empty();
     private Optional<Ballot> chosenBallot = Optional.empty();
 
-    PaxosAssertions(PaxosCoordinator.Setup setup, Supplier<Coordinator.RingSnapshot> ring) {
+    PaxosAssertions(PaxosCoordinator.Setup setup, Supplier<RingSnapshot> ring) {
         this.setup = setup;
         this.ring = ring;
         var location = setup.plans().ring().view().location(setup.replicas().self());

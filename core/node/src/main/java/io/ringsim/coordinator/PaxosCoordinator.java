@@ -90,7 +90,7 @@ final class PaxosCoordinator {
             ActorRef<Coordinator.Command> coordinator) {}
 
     /** The Paxos participants in one ring, and the replicas that must acknowledge the commit before the client's reply. */
-    record Plans(Coordinator.RingSnapshot ring, PaxosPlan paxos, WritePlan commit) {}
+    record Plans(RingSnapshot ring, PaxosPlan paxos, WritePlan commit) {}
 
     /** The client's update, and the rows that it was computed from. */
     private record Update(Mutation write, Partition before) {}

@@ -39,7 +39,7 @@ final class RangeCoordinator {
             TableMetadata table,
             List<TokenRange> subranges,
             ConsistencyLevel level,
-            Coordinator.RingSnapshot ring,
+            RingSnapshot ring,
             Duration timeout,
             WaitingClient<ReadOutcome> client,
             Replicas replicas,

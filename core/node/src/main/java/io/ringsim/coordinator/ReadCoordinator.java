@@ -56,7 +56,7 @@ final class ReadCoordinator {
             long id,
             ReadRound firstRound,
             ReadPlan plan,
-            Coordinator.RingSnapshot ring,
+            RingSnapshot ring,
             ExpectedReplicas.Level level,
             Replicas replicas,
             Duration timeout,

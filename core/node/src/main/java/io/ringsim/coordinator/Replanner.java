@@ -10,10 +10,10 @@ import java.util.function.Supplier;
  * towards a plan that the replica already knows to be obsolete.
  */
 final class Replanner<P> {
-    private final Supplier<Coordinator.RingSnapshot> newestRing;
-    private final Function<Coordinator.RingSnapshot, Optional<P>> planner;
+    private final Supplier<RingSnapshot> newestRing;
+    private final Function<RingSnapshot, Optional<P>> planner;
     private long epoch;
-    private Coordinator.RingSnapshot planned;
+    private RingSnapshot planned;
 
     /**
      * Creates the replanner of one request.
@@ -21,10 +21,7 @@ final class Replanner<P> {
      * @param planned the ring of the first plan
      * @param planner returns empty if the plan stays, for example because the keyspace was dropped
      */
-    Replanner(
-            Coordinator.Setup node,
-            Coordinator.RingSnapshot planned,
-            Function<Coordinator.RingSnapshot, Optional<P>> planner) {
+    Replanner(Coordinator.Setup node, RingSnapshot planned, Function<RingSnapshot, Optional<P>> planner) {
         this.newestRing = node.ring();
         this.planner = planner;
         this.epoch = planned.epoch();
@@ -32,7 +29,7 @@ final class Replanner<P> {
     }
 
     /** Returns the ring of the current plan. */
-    Coordinator.RingSnapshot plannedRing() {
+    RingSnapshot plannedRing() {
         return planned;
     }
 

@@ -55,7 +55,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
      * Returns a keyspace from the ring snapshot, whose replication settings match the snapshot's epoch. Falls back to
      * the schema if the snapshot does not contain the keyspace yet.
      */
-    private Keyspace keyspace(String name, Coordinator.RingSnapshot ring) {
+    private Keyspace keyspace(String name, RingSnapshot ring) {
         for (var keyspace : ring.keyspaces()) {
             if (keyspace.name().equals(name)) {
                 return keyspace;
@@ -64,19 +64,19 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return schema.keyspace(name).map(KeyspaceDefinition::keyspace).orElseThrow();
     }
 
-    private Predicate<NodeId> isAliveIn(Coordinator.RingSnapshot ring) {
+    private Predicate<NodeId> isAliveIn(RingSnapshot ring) {
         return node -> node.equals(self) || ring.up().contains(node);
     }
 
-    Optional<NotCoordinated> rejection(Mutation write, Coordinator.RingSnapshot ring) {
+    Optional<NotCoordinated> rejection(Mutation write, RingSnapshot ring) {
         return rejection(write.keyspace(), Incarnations.tablesOf(write), ring);
     }
 
-    Optional<NotCoordinated> rejection(TableId table, Coordinator.RingSnapshot ring) {
+    Optional<NotCoordinated> rejection(TableId table, RingSnapshot ring) {
         return rejection(table.keyspace(), List.of(table), ring);
     }
 
-    private Optional<NotCoordinated> rejection(String keyspace, List<TableId> tables, Coordinator.RingSnapshot ring) {
+    private Optional<NotCoordinated> rejection(String keyspace, List<TableId> tables, RingSnapshot ring) {
         if (!ring.view().ring().isMember(self)) {
             return Optional.of(new NotCoordinated(new Rejection.NotAMember(self.value())));
         }
@@ -97,7 +97,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return Optional.empty();
     }
 
-    Optional<NotCoordinated> readRejection(TableId table, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    Optional<NotCoordinated> readRejection(TableId table, ConsistencyLevel level, RingSnapshot ring) {
         var rejection = rejection(table, ring);
         if (rejection.isEmpty() && level == ConsistencyLevel.ANY) {
             return Optional.of(new NotCoordinated("ANY ConsistencyLevel is only supported for writes"));
@@ -109,13 +109,12 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
      * Returns the rejection or Unavailable error that prevents a write from starting. A batch checks all of its writes
      * first, so that it is not applied in part.
      */
-    Optional<? extends WriteOutcome> writeRejection(
-            Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    Optional<? extends WriteOutcome> writeRejection(Mutation write, ConsistencyLevel level, RingSnapshot ring) {
         var rejected = rejection(write, ring);
         return rejected.isPresent() ? rejected : planWrite(write, level, ring).unavailable();
     }
 
-    WritePlan planWrite(Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    WritePlan planWrite(Mutation write, ConsistencyLevel level, RingSnapshot ring) {
         return planWrite(
                 write.keyspace(), write.key().token(), level, ring.view().location(self), ring);
     }
@@ -126,11 +125,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
      * @param coordinatorLocation the coordinator's location, which the ring lacks if the coordinator has left during the write
      */
     WritePlan planWrite(
-            String keyspace,
-            Token token,
-            ConsistencyLevel level,
-            Location coordinatorLocation,
-            Coordinator.RingSnapshot ring) {
+            String keyspace, Token token, ConsistencyLevel level, Location coordinatorLocation, RingSnapshot ring) {
         return ring.planWrite(
                 keyspace(keyspace, ring), token, level, coordinatorLocation, isAliveIn(ring), acknowledgements);
     }
@@ -139,14 +134,14 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
      * Returns the plan for a batchlog replay, which requires all live replicas, or empty if none is alive. Also works
      * on a node that has left the ring.
      */
-    Optional<WritePlan> planReplay(Mutation write, Coordinator.RingSnapshot ring) {
+    Optional<WritePlan> planReplay(Mutation write, RingSnapshot ring) {
         return planForAllReplicas(write, ring)
                 .filter(plan -> !plan.alive().isEmpty())
                 .map(WritePlan::requiringAllLive);
     }
 
     /** Returns the plan of a write at ALL, or empty if the keyspace or the ring is unknown. */
-    Optional<WritePlan> planForAllReplicas(Mutation write, Coordinator.RingSnapshot ring) {
+    Optional<WritePlan> planForAllReplicas(Mutation write, RingSnapshot ring) {
         var members = ring.view().ring();
         if (members.nodes().isEmpty() || schema.keyspace(write.keyspace()).isEmpty()) {
             return Optional.empty();
@@ -157,11 +152,11 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     /** Returns a plan that requires an acknowledgement from every ring member. */
-    WritePlan planForAllMembers(Coordinator.RingSnapshot ring) {
+    WritePlan planForAllMembers(RingSnapshot ring) {
         return WritePlan.ofAllMembers(ring.view(), isAliveIn(ring));
     }
 
-    ReadPlan planRead(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    ReadPlan planRead(TableId table, Token token, ConsistencyLevel level, RingSnapshot ring) {
         var keyspace = keyspace(table.keyspace(), ring);
         var plan = ReadPlan.of(
                 ring.view(), ring.switchingRings(keyspace), keyspace, token, level, self, snitch, isAliveIn(ring));
@@ -176,7 +171,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     /** Splits the query's range into subranges that each have a single set of replicas. */
-    List<TokenRange> subranges(RangeQuery query, Coordinator.RingSnapshot ring) {
+    List<TokenRange> subranges(RangeQuery query, RingSnapshot ring) {
         var keyspace = keyspace(query.table().keyspace(), ring);
         var rings = new ArrayList<>(ring.pendingRings(keyspace));
         rings.add(new ReplicatedRing(ring.view().ring(), keyspace.replication()));
@@ -184,16 +179,13 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     PaxosPlan planPaxos(
-            PartitionQuery query,
-            ConsistencyLevel serial,
-            Location coordinatorLocation,
-            Coordinator.RingSnapshot ring) {
+            PartitionQuery query, ConsistencyLevel serial, Location coordinatorLocation, RingSnapshot ring) {
         var keyspace = keyspace(query.table().keyspace(), ring);
         return ring.planPaxos(keyspace, query.key().token(), serial, coordinatorLocation, isAliveIn(ring));
     }
 
     /** Returns the leader for a counter update: this node if it is a replica, otherwise the closest live replica. Empty if all have failed. */
-    Optional<NodeId> counterLeader(Mutation increments, Coordinator.RingSnapshot ring, List<NodeId> failed) {
+    Optional<NodeId> counterLeader(Mutation increments, RingSnapshot ring, List<NodeId> failed) {
         var view = ring.view();
         var natural = keyspace(increments.keyspace(), ring)
                 .replication()
@@ -213,7 +205,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
      * ({@code ReplicaPlans.filterBatchlogEndpoints}). Returns only this node if it has no peers there, or if all are down and
      * the level is ANY. Otherwise the list is empty when all peers are down.
      */
-    List<NodeId> batchlogNodes(ConsistencyLevel level, Coordinator.RingSnapshot ring, Randomness random) {
+    List<NodeId> batchlogNodes(ConsistencyLevel level, RingSnapshot ring, Randomness random) {
         var view = ring.view();
         var local = view.location(self);
         var peers = view.ring().nodes().stream()

@@ -51,7 +51,7 @@ final class SerialRequests {
             CasRequest casRequest,
             ConsistencyLevel serial,
             ConsistencyLevel commit,
-            Coordinator.RingSnapshot ring,
+            RingSnapshot ring,
             Consumer<ConditionalOutcome> client) {
         var rejection = requests.planner().rejection(query.table(), ring);
         if (rejection.isPresent()) {
@@ -60,7 +60,7 @@ final class SerialRequests {
         }
         var planner = requests.planner();
         var coordinatorLocation = ring.view().location(setup.self());
-        Function<Coordinator.RingSnapshot, PaxosCoordinator.Plans> plansFor = snapshot -> new PaxosCoordinator.Plans(
+        Function<RingSnapshot, PaxosCoordinator.Plans> plansFor = snapshot -> new PaxosCoordinator.Plans(
                 snapshot,
                 planner.planPaxos(query, serial, coordinatorLocation, snapshot),
                 planner.planWrite(

@@ -56,7 +56,7 @@ final class Traces {
     }
 
     /** Stores a finished trace, and replicates it to the live peers. */
-    void onEnded(TracedRequest request, Coordinator.RingSnapshot ring) {
+    void onEnded(TracedRequest request, RingSnapshot ring) {
         livePeers = ring.up();
         // A replica may have responded since the client got its reply.
         var trace = coordinated.get(request.session());

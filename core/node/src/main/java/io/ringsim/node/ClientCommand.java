@@ -9,6 +9,7 @@ import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.coordinator.Coordinator;
+import io.ringsim.coordinator.RingSnapshot;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
@@ -20,13 +21,13 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public sealed interface ClientCommand extends Node.Command {
     /** {@return the equivalent coordinator command} */
-    Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring);
+    Coordinator.Command toCoordinatorCommand(RingSnapshot ring);
 
     /** Writes to one partition. The reply arrives within the write request timeout. */
     record Write(Mutation mutation, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.Write(mutation, level, ring, replyTo);
         }
     }
@@ -35,7 +36,7 @@ public sealed interface ClientCommand extends Node.Command {
     record Read(PartitionQuery query, ConsistencyLevel level, ActorRef<? super ReadOutcome> replyTo)
             implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.Read(query, level, ring, replyTo);
         }
     }
@@ -44,7 +45,7 @@ public sealed interface ClientCommand extends Node.Command {
     record ReadRange(RangeQuery query, ConsistencyLevel level, ActorRef<? super ReadOutcome> replyTo)
             implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.ReadRange(query, level, ring, replyTo);
         }
     }
@@ -58,7 +59,7 @@ public sealed interface ClientCommand extends Node.Command {
             List<Mutation> writes, boolean logged, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.WriteBatch(writes, logged, level, ring, replyTo);
         }
     }
@@ -79,7 +80,7 @@ public sealed interface ClientCommand extends Node.Command {
             ActorRef<? super ConditionalOutcome> replyTo)
             implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.WriteIf(read, casRequest, serial, commit, ring, replyTo);
         }
     }
@@ -92,7 +93,7 @@ public sealed interface ClientCommand extends Node.Command {
     record Count(Mutation increments, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.UpdateCounter(increments, level, ring, List.of(), replyTo);
         }
     }
@@ -104,7 +105,7 @@ public sealed interface ClientCommand extends Node.Command {
      */
     record Traced(ClientCommand command, RequestTrace trace) implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.Traced(command.toCoordinatorCommand(ring), trace);
         }
     }
@@ -112,7 +113,7 @@ public sealed interface ClientCommand extends Node.Command {
     /** Stores a completed trace in the cluster, so that clients can query it. */
     record StoreTrace(TracedRequest request) implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.StoreTrace(request, ring);
         }
     }
@@ -120,7 +121,7 @@ public sealed interface ClientCommand extends Node.Command {
     /** Requests the most recent traces. */
     record GetTraces(ActorRef<? super TracedRequest.Known> replyTo) implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.GetTraces(replyTo);
         }
     }
@@ -130,7 +131,7 @@ public sealed interface ClientCommand extends Node.Command {
      */
     record Truncate(TableId table, ActorRef<? super WriteOutcome> replyTo) implements ClientCommand {
         @Override
-        public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
+        public Coordinator.Command toCoordinatorCommand(RingSnapshot ring) {
             return new Coordinator.Truncate(table, ring, replyTo);
         }
     }

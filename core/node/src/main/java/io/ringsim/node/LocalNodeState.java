@@ -1,8 +1,8 @@
 package io.ringsim.node;
 
 import akka.actor.typed.ActorRef;
-import io.ringsim.coordinator.Coordinator;
 import io.ringsim.coordinator.CoordinatorSettings;
+import io.ringsim.coordinator.RingSnapshot;
 import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.log.MetadataLog;
@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 final class LocalNodeState implements ExposedState, MetadataLog.Local {
     /** The values that the coordinator's actors read. */
-    record Published(Coordinator.RingSnapshot ring, CoordinatorSettings requests, int generation) {}
+    record Published(RingSnapshot ring, CoordinatorSettings requests, int generation) {}
 
     private final NodeId node;
     private final boolean forgetsStreamedRanges;
@@ -124,8 +124,8 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
         save(record.withGeneration(generation));
     }
 
-    Coordinator.RingSnapshot ringSnapshot() {
-        return new Coordinator.RingSnapshot(
+    RingSnapshot ringSnapshot() {
+        return new RingSnapshot(
                 knowledge.view(),
                 knowledge.up(),
                 knowledge.keyspaces(),

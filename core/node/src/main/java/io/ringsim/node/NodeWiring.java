@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestMeter;
+import io.ringsim.coordinator.Budgets;
 import io.ringsim.coordinator.Coordinator;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.MemoryBudget;
@@ -160,7 +161,7 @@ final class NodeWiring {
                 () -> state.published().requests(),
                 () -> state.published().ring(),
                 requests,
-                Coordinator.Budgets.of(MemoryBudget.share(context.getSystem())));
+                Budgets.of(MemoryBudget.share(context.getSystem())));
         return context.spawn(Coordinator.create(setup), Coordinator.NAME);
     }
 

@@ -5,8 +5,8 @@ import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
 import io.ringsim.client.WriteOutcome;
-import io.ringsim.coordinator.Coordinator;
 import io.ringsim.coordinator.KeyRequests;
+import io.ringsim.coordinator.RingSnapshot;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Key;
@@ -160,17 +160,14 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void onRequest(
-            NodeId coordinator,
-            KeyRequests.Request request,
-            Optional<Partition> update,
-            Coordinator.RingSnapshot ring) {
+            NodeId coordinator, KeyRequests.Request request, Optional<Partition> update, RingSnapshot ring) {
         var event = draft.add(
                 coordinator, Kind.REQUESTED, update, request + "; replicas " + describeReplicas(coordinator, ring));
         event.request = Optional.of(request);
     }
 
     /** Lists the key's write targets in the coordinator's view, and marks those that are pending or down. */
-    private String describeReplicas(NodeId coordinator, Coordinator.RingSnapshot ring) {
+    private String describeReplicas(NodeId coordinator, RingSnapshot ring) {
         var naturalReplicas = replication.get().replicas(ring.view().ring(), key.token());
         var replicas = new StringJoiner(", ");
         for (var node : ring.view().writeTargets(new Keyspace(table.keyspace(), replication.get()), key.token())) {
