@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import akka.japi.function.Function;
 import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ConsistencyLevel;
@@ -352,49 +351,39 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     @Override
     public Receive<Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(ClientRequest.class, handleWith(request -> start(request, replicas)))
-                .onMessage(
-                        Substep.class, handleWith(step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL)))
-                .onMessage(ReadPart.class, handleWith(part -> reads.readPart(withoutPeersMarkedDown(part))))
-                .onMessage(CounterApplied.class, handleWith(writes::onCounterApplied))
-                .onMessage(CounterUnreadable.class, handleWith(writes::onCounterUnreadable))
-                .onMessage(Truncate.class, handleWith(writes::truncate))
-                .onMessage(Traced.class, handleWith(this::runTraced))
-                .onMessage(
-                        StoreTrace.class,
-                        handleWith(storeTrace -> traces.onEnded(storeTrace.request(), storeTrace.ring())))
-                .onMessage(GetTraces.class, handleWith(get -> get.replyTo().tell(traces.storedTraces())))
-                .onMessage(
-                        ReplayBatchlog.class,
-                        handleWith(command -> writes.replayBatchlog(command.replay(), command.ring())))
-                .onMessage(BatchlogLoaded.class, handleWith(loaded -> peers.onBatchlogLoaded(loaded.outcome())))
-                .onMessage(LoadBatchlog.class, handleWith(retry -> peers.loadBatchlog()))
-                .onMessage(BatchlogId.class, handleWith(peers::onBatchEnded))
-                .onMessage(LocalPaxosRequest.class, handleWith(local -> peers.handlePaxos(local.request())))
-                .onMessage(
-                        PartitionTaskEnded.class,
-                        handleWith(taskEnded -> partitionQueue.onTaskEnded(taskEnded.partition())))
-                .onMessage(UseSchema.class, handleWith(command -> useSchema(command.schema())))
-                .onMessage(Restart.class, handleWith(this::restartOnceCaughtUp))
-                .onMessage(WaitExpired.class, handleWith(expired -> waits.onExpired(expired.number())))
-                .onMessage(RingChanged.class, this::onRingChanged)
-                .onMessageEquals(SettingsChanged.INSTANCE, this::onSettingsChanged)
-                .onMessage(DeliverHint.class, handleWith(writes::deliverHint))
-                .onMessage(HandOff.class, handleWith(handOff -> handOff(handOff.request())))
-                .onMessage(FromPeer.class, this::onFromPeer)
-                .onMessage(Ended.class, handleWith(ended -> requests.onEnded(ended.request())))
-                .onMessage(ReadEnded.class, handleWith(requests::onEnded))
-                .onMessage(ConnectionLost.class, lost -> this) // requests that are waiting for this peer will time out
-                .build();
+        return newReceiveBuilder().onAnyMessage(this::onCommand).build();
     }
 
-    /** Adapts an action to a message handler that keeps the current behavior. */
-    private <C extends Command> Function<C, Behavior<Command>> handleWith(Consumer<C> work) {
-        return command -> {
-            work.accept(command);
-            return this;
-        };
+    private Behavior<Command> onCommand(Command command) {
+        switch (command) {
+            case ClientRequest request -> start(request, replicas);
+            case Substep step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL);
+            case ReadPart part -> reads.readPart(withoutPeersMarkedDown(part));
+            case CounterApplied applied -> writes.onCounterApplied(applied);
+            case CounterUnreadable unreadable -> writes.onCounterUnreadable(unreadable);
+            case Truncate truncate -> writes.truncate(truncate);
+            case Traced traced -> runTraced(traced);
+            case StoreTrace store -> traces.onEnded(store.request(), store.ring());
+            case GetTraces get -> get.replyTo().tell(traces.storedTraces());
+            case ReplayBatchlog replay -> writes.replayBatchlog(replay.replay(), replay.ring());
+            case BatchlogLoaded loaded -> peers.onBatchlogLoaded(loaded.outcome());
+            case LoadBatchlog _ -> peers.loadBatchlog();
+            case BatchlogId batch -> peers.onBatchEnded(batch);
+            case LocalPaxosRequest local -> peers.handlePaxos(local.request());
+            case PartitionTaskEnded ended -> partitionQueue.onTaskEnded(ended.partition());
+            case UseSchema use -> useSchema(use.schema());
+            case Restart restart -> restartOnceCaughtUp(restart);
+            case WaitExpired expired -> waits.onExpired(expired.number());
+            case RingChanged change -> onRingChanged(change);
+            case SettingsChanged _ -> onSettingsChanged();
+            case DeliverHint hint -> writes.deliverHint(hint);
+            case HandOff handOff -> handOff(handOff.request());
+            case FromPeer from -> onFromPeer(from.peer(), from.message());
+            case Ended ended -> requests.onEnded(ended.request());
+            case ReadEnded ended -> requests.onEnded(ended);
+            case ConnectionLost _ -> {} // requests that are waiting for this peer will time out
+        }
+        return this;
     }
 
     private void start(ClientRequest request, Replicas replicaAccess) {
@@ -493,8 +482,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     /** Repeats the last ring update, which starts the hints actor if the new settings enable hints. */
-    private Behavior<Command> onSettingsChanged() {
-        return lastRingChange.map(this::onRingChanged).orElse(this);
+    private void onSettingsChanged() {
+        lastRingChange.ifPresent(this::onRingChanged);
     }
 
     private boolean leavesDownReplicas() {
@@ -516,7 +505,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     /** Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor. */
-    private Behavior<Command> onRingChanged(RingChanged change) {
+    private void onRingChanged(RingChanged change) {
         boolean hasLostPeers = lastRingChange
                 .filter(last -> change.ring().up().size() < last.ring().up().size())
                 .isPresent();
@@ -538,50 +527,45 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             hints.ifPresent(writes::enableHints);
         }
         hints.ifPresent(hintsActor -> hintsActor.tell(new Hints.RingChanged(change.ring())));
-        return this;
     }
 
     /** Unwraps a message once this node has caught up with the topology that its sender had. */
-    private Behavior<Command> onStamped(NodeId peer, StorageMessage.Stamped stamped) {
-        var unwrapped = new FromPeer(peer, stamped.message());
+    private void onStamped(NodeId peer, StorageMessage.Stamped stamped) {
         if (stamped.epoch() <= setup.ring().get().epoch()) {
-            return onFromPeer(unwrapped);
+            onFromPeer(peer, stamped.message());
+            return;
         }
         waits.requestCatchUp(peer);
         waits.add(new SchemaWaits.Waiting(
-                any -> stamped.epoch() <= setup.ring().get().epoch(),
+                _ -> stamped.epoch() <= setup.ring().get().epoch(),
                 stamped.wireBytes(),
-                () -> onFromPeer(unwrapped),
+                () -> onFromPeer(peer, stamped.message()),
                 /* abandon= */ () -> {}));
-        return this;
     }
 
     /**
      * Serves a message if this node and the sender agree on the incarnations of its tables. Rejects the message if the
      * sender's incarnation is obsolete, and postpones it if this node's schema is behind.
      */
-    private Behavior<Command> onFromPeer(FromPeer from) {
-        if (from.message() instanceof StorageMessage.Stamped stamped) {
-            return onStamped(from.peer(), stamped);
-        }
+    private void onFromPeer(NodeId peer, StorageMessage message) {
         var schema = requests.planner().schema();
-        for (var table : Incarnations.tablesOf(from.message())) {
+        for (var table : Incarnations.tablesOf(message)) {
             if (schema.isObsolete(table)) {
-                peers.rejectObsolete(from.peer(), from.message(), table);
-                return this;
+                peers.rejectObsolete(peer, message, table);
+                return;
             }
             if (schema.isBehind(table)) {
-                waits.requestCatchUp(from.peer());
+                waits.requestCatchUp(peer);
                 // An abandoned request gets no response, so its coordinator times out and stores a hint.
                 waits.add(new SchemaWaits.Waiting(
                         newSchema -> !newSchema.isBehind(table),
-                        from.message().wireBytes(),
-                        () -> onFromPeer(from),
+                        message.wireBytes(),
+                        () -> onFromPeer(peer, message),
                         /* abandon= */ () -> {}));
-                return this;
+                return;
             }
         }
-        return serve(from);
+        serve(peer, message);
     }
 
     private void onResponse(NodeId peer, StorageMessage.Response response) {
@@ -591,19 +575,23 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         requests.onResponse(peer, response);
     }
 
-    private Behavior<Command> serve(FromPeer from) {
-        switch (from.message()) {
-            case StorageMessage.Response answer -> onResponse(from.peer(), answer);
-            case StorageMessage.Traced traced -> onTraced(from.peer(), traced);
-            case StorageMessage.StoreTrace storeTrace -> traces.store(storeTrace.request());
-            case StorageMessage.Hint hint -> onHintTransferred(from.peer(), hint);
+    private void serve(NodeId peer, StorageMessage message) {
+        switch (message) {
+            case StorageMessage.Stamped stamped -> onStamped(peer, stamped);
+            case StorageMessage.Response response -> onResponse(peer, response);
+            case StorageMessage.Request request -> peers.serve(peer, request);
+            case StorageMessage.PaxosRequest request -> peers.servePaxos(peer, request);
+            case StorageMessage.CounterMutation update -> peers.leadCounterUpdate(peer, update);
+            case StorageMessage.StoreBatch batch -> peers.storeBatch(peer, batch);
+            case StorageMessage.RemoveBatch batch -> peers.removeBatch(new BatchlogId(peer, batch.id()));
+            case StorageMessage.Traced traced -> onTraced(peer, traced);
+            case StorageMessage.StoreTrace store -> traces.store(store.request());
+            case StorageMessage.Hint hint -> onHintTransferred(peer, hint);
             case StorageMessage.HintStored stored -> {
                 var transferred = new Hints.Transferred(new PeerTable.Id(stored.replica(), stored.id()));
                 hints.ifPresent(hintsActor -> hintsActor.tell(transferred));
             }
-            default -> peers.onMessage(from.peer(), from.message());
         }
-        return this;
     }
 
     /** Starts or continues the transfer of hints, and replies with the work that remains before the node may stop. */
@@ -640,11 +628,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     private void onTraced(NodeId peer, StorageMessage.Traced traced) {
-        if (traced.message() instanceof StorageMessage.Request request) {
-            peers.serveTraced(peer, traced.session(), request);
-        } else {
-            traces.onResponse(peer, traced);
-            onResponse(peer, (StorageMessage.Response) traced.message());
+        switch (traced.message()) {
+            case StorageMessage.Request request -> peers.serveTraced(peer, traced.session(), request);
+            case StorageMessage.Response response -> {
+                traces.onResponse(peer, traced);
+                onResponse(peer, response);
+            }
         }
     }
 }

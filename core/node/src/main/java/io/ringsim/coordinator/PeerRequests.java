@@ -57,26 +57,15 @@ final class PeerRequests {
         this.partitionQueue = partitionQueue;
     }
 
-    void onMessage(NodeId peer, StorageMessage message) {
-        switch (message) {
-            case StorageMessage.Request request -> serve(replicas, peer, request);
-            case StorageMessage.PaxosRequest request ->
-                handlePaxos(new PaxosTask.Invocation(request, response -> respond(peer, response)));
-            case StorageMessage.StoreBatch batch -> storeBatch(peer, batch);
-            case StorageMessage.RemoveBatch batch -> {
-                var stored = batches.get(new Coordinator.BatchlogId(peer, batch.id()));
-                if (stored != null) {
-                    stored.entry().tell(BatchlogEntry.Drop.INSTANCE);
-                }
-            }
-            case StorageMessage.CounterMutation counterUpdate -> {
-                var replyTo = context.spawnAnonymous(counterResponder(peer, counterUpdate.id()));
-                setup.node()
-                        .tell(new Coordinator.LeadCounterUpdate(
-                                counterUpdate.steps(), counterUpdate.level(), counterUpdate.failedLeaders(), replyTo));
-            }
-            default -> throw new IllegalStateException("no handler for " + message.kind() + " from " + peer);
-        }
+    void servePaxos(NodeId peer, StorageMessage.PaxosRequest request) {
+        handlePaxos(new PaxosTask.Invocation(request, response -> respond(peer, response)));
+    }
+
+    void leadCounterUpdate(NodeId peer, StorageMessage.CounterMutation update) {
+        var replyTo = context.spawnAnonymous(counterResponder(peer, update.id()));
+        setup.node()
+                .tell(new Coordinator.LeadCounterUpdate(
+                        update.steps(), update.level(), update.failedLeaders(), replyTo));
     }
 
     /** Rejects a request for an incarnation that was dropped or truncated. */
@@ -89,12 +78,15 @@ final class PeerRequests {
                         : new StorageMessage.Refused(request.id(), reason));
     }
 
+    void serve(NodeId peer, StorageMessage.Request request) {
+        serve(replicas, peer, request);
+    }
+
     private void serve(Replicas local, NodeId peer, StorageMessage.Request request) {
         switch (request) {
             case StorageMessage.Mutate mutate -> context.spawnAnonymous(ReplicaTask.apply(local, peer, mutate));
             case StorageMessage.Read read -> context.spawnAnonymous(ReplicaTask.read(local, peer, read));
             case StorageMessage.ReadRange read -> context.spawnAnonymous(ReplicaTask.read(local, peer, read));
-            default -> throw new IllegalStateException("no handler for " + request.kind() + " from " + peer);
         }
     }
 
@@ -196,7 +188,7 @@ final class PeerRequests {
     }
 
     /** Stores a batchlog entry, and reports to the coordinator whether it is stored. */
-    private void storeBatch(NodeId peer, StorageMessage.StoreBatch message) {
+    void storeBatch(NodeId peer, StorageMessage.StoreBatch message) {
         if (setup.budgets().batches().isFull()) {
             var reason = new Rejection.Overloaded("Too many logged batches in progress on " + setup.self());
             respond(peer, new StorageMessage.Refused(message.id(), reason));
@@ -208,6 +200,13 @@ final class PeerRequests {
             spawnBatchlogEntry(
                     key, batch, BatchlogEntry.create(setupOf(key, batch, table), response -> respond(peer, response)));
         });
+    }
+
+    void removeBatch(Coordinator.BatchlogId batch) {
+        var stored = batches.get(batch);
+        if (stored != null) {
+            stored.entry().tell(BatchlogEntry.Drop.INSTANCE);
+        }
     }
 
     /** Returns the parameters of a batchlog entry, which is replayed after twice the write timeout. */
