@@ -7,9 +7,6 @@ import java.util.Optional;
 
 /** Starts client reads: single-partition reads and pages of range reads. */
 final class ClientReads {
-    /** The start of the name of each {@link ReadCoordinator}. */
-    static final String NAME_PREFIX = "read-";
-
     private final Coordinator.Setup setup;
     private final ClientRequests requests;
     private final Replicas replicas;
@@ -67,26 +64,21 @@ final class ClientReads {
             client.tell(unavailable.get());
             return;
         }
-        long id = requests.nextRequestId();
         var timeout = client.remaining(setup.settings().readRequestTimeout());
         // A restarted read has less time left, so its speculation delay is shortened to fit the remaining timeout.
         boolean isRestarted = !client.onObsolete().elapsed().isZero();
-        requests.spawn(
-                NAME_PREFIX,
-                id,
-                ReadCoordinator.create(new ReadCoordinator.Setup(
-                        id,
-                        round,
-                        plan,
-                        ring,
-                        new ExpectedReplicas.Level(
-                                assertedLevel,
-                                ring.view().location(setup.self()).datacenter()),
-                        replicas,
-                        timeout,
-                        isRestarted ? speculation.map(original -> original.cappedAtHalfOf(timeout)) : speculation,
-                        client,
-                        requests.coordinator())));
+        requests.spawnRead(new ReadCoordinator.Setup(
+                requests.nextRequestId(),
+                round,
+                plan,
+                ring,
+                new ExpectedReplicas.Level(
+                        assertedLevel, ring.view().location(setup.self()).datacenter()),
+                replicas,
+                timeout,
+                isRestarted ? speculation.map(original -> original.cappedAtHalfOf(timeout)) : speculation,
+                client,
+                requests.coordinator()));
     }
 
     void readRange(Coordinator.ReadRange read, WaitingClient.OnObsolete onObsolete) {

@@ -25,6 +25,10 @@ final class ClientRequests {
     private final Coordinator.Setup setup;
     private final Clock clock;
     private final Map<Long, ActorRef<Replicas.Event>> inFlight = new TreeMap<>();
+
+    /** The requests in flight that are {@link ReadCoordinator}s. */
+    private final Map<Long, ActorRef<Replicas.Event>> reads = new TreeMap<>();
+
     private final Randomness random;
     private final DiscardLog discards;
     private final ReadLatencies latencies;
@@ -101,6 +105,12 @@ final class ClientRequests {
         inFlight.put(id, context.spawn(request, namePrefix + id, props));
     }
 
+    void spawnRead(ReadCoordinator.Setup read) {
+        var actor = context.spawn(ReadCoordinator.create(read), "read-" + read.id());
+        inFlight.put(read.id(), actor);
+        reads.put(read.id(), actor);
+    }
+
     /** Spawns a request actor that does not contact replicas itself. */
     void spawn(String namePrefix, Behavior<?> request) {
         context.spawn(request, namePrefix + nextRequestId());
@@ -118,9 +128,7 @@ final class ClientRequests {
     void onPeersDown(RingSnapshot ring) {
         var down = new ReadCoordinator.PeersDown(
                 node -> !node.equals(setup.self()) && !ring.up().contains(node));
-        inFlight.values().stream()
-                .filter(request -> request.path().name().startsWith(ClientReads.NAME_PREFIX))
-                .forEach(read -> read.tell(down));
+        reads.values().forEach(read -> read.tell(down));
     }
 
     int inFlightCount() {
@@ -129,6 +137,7 @@ final class ClientRequests {
 
     void onEnded(long request) {
         inFlight.remove(request);
+        reads.remove(request);
     }
 
     void onEnded(Coordinator.ReadEnded read) {
