@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import io.ringsim.metadata.ReplicationChange.Obstacle;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Failure;
 import io.ringsim.ring.NodeId;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Translates the results of streaming, planning, the store and the metadata log into the {@link Failure} of an operation. */
 public final class Failures {
@@ -81,6 +83,19 @@ public final class Failures {
         return outcome.failedDisks().isEmpty()
                 ? new Failure(Cause.METADATA_REJECTED, withObserver(outcome.silent(), self), outcome.reason())
                 : new Failure(Cause.DISK_FAILED, outcome.failedDisks(), outcome.reason());
+    }
+
+    /** {@return the form in which the metadata log stores a failure} */
+    public static Obstacle toObstacle(Failure failure) {
+        return new Obstacle(failure.cause().name(), failure.reason(), failure.nodes());
+    }
+
+    /** {@return the failure that the metadata log has stored} A cause that this release does not know becomes OTHER. */
+    public static Failure ofObstacle(Obstacle obstacle) {
+        var cause = Stream.of(Cause.values())
+                .filter(known -> known.name().equals(obstacle.cause()))
+                .findFirst();
+        return new Failure(cause.orElse(Cause.OTHER), obstacle.nodes(), obstacle.reason());
     }
 
     private static List<NodeId> withObserver(List<NodeId> silent, NodeId observer) {

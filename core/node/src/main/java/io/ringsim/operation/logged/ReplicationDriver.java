@@ -5,7 +5,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.ReplicationChange;
-import io.ringsim.metadata.ReplicationChange.Obstacle;
 import io.ringsim.operation.Failures;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Failure;
@@ -254,7 +253,7 @@ public final class ReplicationDriver {
         }
         Probe.REPLICATION_CHANGE_RETRIED.reach();
         failureCount++;
-        var obstacle = Optional.of(new Obstacle(why.cause().name(), why.reason(), why.nodes()));
+        var obstacle = Optional.of(Failures.toObstacle(why));
         if (knowledge.replicationChanges().stream()
                 .noneMatch(change -> change.obstacle().equals(obstacle))) {
             steps.context().getLog().warn("{}", attempt.change().withObstacle(obstacle));

@@ -2,6 +2,7 @@ package io.ringsim.operation.step;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.ReplicationChange;
+import io.ringsim.operation.Failures;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Failure;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The step that waits for changes of replication to end. It has no timeout while their streams run, which have their own.
@@ -38,7 +38,7 @@ public record ReplicationWait(OperationContext operation, Steps steps, Predicate
         if (pending(knowledge).isEmpty()) {
             return next.apply(knowledge);
         }
-        steps.report("Waiting while " + pending(knowledge).get(0));
+        steps.report("Waiting while " + pending(knowledge).getFirst());
         Next giveUp = later -> untilBlocked(later, next, onBlocked);
         return untilBlocked(
                 knowledge,
@@ -64,21 +64,16 @@ public record ReplicationWait(OperationContext operation, Steps steps, Predicate
     /** Returns the obstacle that the log has recorded, or the reason why this node would not hear of one. */
     private Optional<Failure> findObstacle(RingKnowledge knowledge) {
         for (var change : pending(knowledge)) {
-            var obstacle = change.obstacle().or(() -> findSilence(knowledge, change.driver()));
-            if (obstacle.isPresent()) {
-                var cause = Stream.of(Cause.values())
-                        .filter(known -> known.name().equals(obstacle.get().cause()))
-                        .findFirst();
-                return Optional.of(new Failure(
-                        cause.orElse(Cause.OTHER),
-                        obstacle.get().nodes(),
-                        change.withObstacle(obstacle) + ". The change continues by itself afterwards"));
+            var failure = change.obstacle().map(Failures::ofObstacle).or(() -> findSilence(knowledge, change.driver()));
+            if (failure.isPresent()) {
+                var blocked = change.withObstacle(failure.map(Failures::toObstacle));
+                return Optional.of(failure.get().withReason(blocked + ". The change continues by itself afterwards"));
             }
         }
         return Optional.empty();
     }
 
-    private Optional<ReplicationChange.Obstacle> findSilence(RingKnowledge knowledge, NodeId driver) {
+    private Optional<Failure> findSilence(RingKnowledge knowledge, NodeId driver) {
         Predicate<NodeId> isDown = node -> knowledge.view().knows(node)
                 && !knowledge.alive(operation.node()).test(node);
         var entry = operation.record().metadata().committed().orElseThrow();
@@ -87,7 +82,6 @@ public record ReplicationWait(OperationContext operation, Steps steps, Predicate
                 : entry.voterNames().stream().filter(isDown).toList();
         return down.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ReplicationChange.Obstacle(
-                        Cause.NODE_DOWN.name(), down + " must record its steps. Start them", down));
+                : Optional.of(new Failure(Cause.NODE_DOWN, down, down + " must record its steps. Start them"));
     }
 }
