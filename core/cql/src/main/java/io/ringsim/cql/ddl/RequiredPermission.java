@@ -45,48 +45,42 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
                         .toList();
             case Statement.Use _, Statement.Describe _, Statement.RoleStatement _, Statement.DropFunction _ ->
                 List.of();
-            default -> List.of(ofChange(statement, currentKeyspace, schema));
+            case Statement.Truncate truncate -> List.of(onTable(Permission.MODIFY, truncate.table(), currentKeyspace));
+            case Statement.CreateKeyspace create ->
+                List.of(new RequiredPermission(Permission.CREATE, AuthResource.ALL_KEYSPACES, create.name()));
+            case Statement.AlterKeyspace alter -> List.of(onKeyspace(Permission.ALTER, alter.name()));
+            case Statement.DropKeyspace drop -> List.of(onKeyspace(Permission.DROP, drop.name()));
+            case Statement.CreateTable create ->
+                List.of(onAllTables(Permission.CREATE, create.name(), currentKeyspace));
+            case Statement.AlterTable alter -> List.of(onTable(Permission.ALTER, alter.name(), currentKeyspace));
+            case Statement.DropTable drop -> List.of(onTable(Permission.DROP, drop.name(), currentKeyspace));
+            case Statement.CreateType create -> List.of(onAllTables(Permission.CREATE, create.name(), currentKeyspace));
+            case Statement.AlterType alter -> List.of(onAllTables(Permission.ALTER, alter.name(), currentKeyspace));
+            case Statement.DropType drop -> List.of(onAllTables(Permission.DROP, drop.name(), currentKeyspace));
+            case Statement.CreateIndex create -> List.of(onTable(Permission.ALTER, create.table(), currentKeyspace));
+            case Statement.DropIndex drop -> List.of(toDropIndex(drop.name(), currentKeyspace, schema));
+            case Statement.DropView drop -> List.of(onAllTables(Permission.ALTER, drop.name(), currentKeyspace));
         };
     }
 
-    private static RequiredPermission ofChange(Statement statement, Optional<String> currentKeyspace, Schema schema) {
-        return switch (statement) {
-            case Statement.Truncate truncate -> onTable(Permission.MODIFY, truncate.table(), currentKeyspace);
-            case Statement.CreateKeyspace create ->
-                new RequiredPermission(Permission.CREATE, AuthResource.ALL_KEYSPACES, create.name());
-            case Statement.AlterKeyspace alter -> onResource(Permission.ALTER, AuthResource.ofKeyspace(alter.name()));
-            case Statement.DropKeyspace drop -> onResource(Permission.DROP, AuthResource.ofKeyspace(drop.name()));
-            case Statement.CreateTable create -> onAllTables(Permission.CREATE, create.name(), currentKeyspace);
-            case Statement.AlterTable alter -> onTable(Permission.ALTER, alter.name(), currentKeyspace);
-            case Statement.DropTable drop -> onTable(Permission.DROP, drop.name(), currentKeyspace);
-            case Statement.CreateType create -> onAllTables(Permission.CREATE, create.name(), currentKeyspace);
-            case Statement.AlterType alter -> onAllTables(Permission.ALTER, alter.name(), currentKeyspace);
-            case Statement.DropType drop -> onAllTables(Permission.DROP, drop.name(), currentKeyspace);
-            case Statement.CreateIndex create -> onTable(Permission.ALTER, create.table(), currentKeyspace);
-            case Statement.DropIndex drop -> {
-                var keyspace = Catalog.keyspaceOf(drop.name(), currentKeyspace);
-                yield new IndexChanges(schema, currentKeyspace)
-                        .findTableWithIndex(keyspace, drop.name().name())
-                        .map(table -> onResource(
-                                Permission.ALTER,
-                                AuthResource.ofTable(
-                                        keyspace, table.metadata().id().table())))
-                        .orElseGet(() -> onAllTables(Permission.ALTER, drop.name(), currentKeyspace));
-            }
-            case Statement.DropView drop -> onAllTables(Permission.ALTER, drop.name(), currentKeyspace);
-            default -> throw new IllegalStateException("no permission is defined for " + statement.getClass());
-        };
+    private static RequiredPermission toDropIndex(
+            QualifiedName index, Optional<String> currentKeyspace, Schema schema) {
+        var keyspace = Catalog.keyspaceOf(index, currentKeyspace);
+        return new IndexChanges(schema, currentKeyspace)
+                .findTableWithIndex(keyspace, index.name())
+                .map(table ->
+                        AuthResource.ofTable(keyspace, table.metadata().id().table()))
+                .map(table -> onResource(Permission.ALTER, table))
+                .orElseGet(() -> onAllTables(Permission.ALTER, index, currentKeyspace));
     }
 
     private static boolean isConditional(Statement.Write write) {
-        if (write instanceof Statement.Insert insert) {
-            return insert.ifNotExists();
-        } else if (write instanceof Statement.InsertJson insert) {
-            return insert.ifNotExists();
-        }
-        var condition =
-                write instanceof Statement.Update update ? update.condition() : ((Statement.Delete) write).condition();
-        return !condition.equals(Statement.Condition.NONE);
+        return switch (write) {
+            case Statement.Insert insert -> insert.ifNotExists();
+            case Statement.InsertJson insert -> insert.ifNotExists();
+            case Statement.Update update -> !update.condition().equals(Statement.Condition.NONE);
+            case Statement.Delete delete -> !delete.condition().equals(Statement.Condition.NONE);
+        };
     }
 
     /** Returns true for the tables that drivers and tools read, which need no permission. Traces are filtered by role. */
@@ -97,6 +91,10 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
 
     private static RequiredPermission onResource(Permission permission, AuthResource resource) {
         return new RequiredPermission(permission, resource, resource.keyspace());
+    }
+
+    private static RequiredPermission onKeyspace(Permission permission, String keyspace) {
+        return onResource(permission, AuthResource.ofKeyspace(keyspace));
     }
 
     private static RequiredPermission onTable(
