@@ -32,10 +32,27 @@ import org.apiguardian.api.API;
  * as in {@code Alter.of("n1", 4).withKeyspace("shop")}. They throw an {@link IllegalArgumentException} if the name of a node
  * is empty or contains white space. They do not check the names against a ring.
  *
- * <p>RingSim provides all implementations.
+ * <p>RingSim provides all implementations, and a later release may add more.
  */
 @API(status = API.Status.EXPERIMENTAL)
-public interface Request {
+public sealed interface Request
+        permits JoinRequest,
+                Alter,
+                Assassinate,
+                Cleanup,
+                ClearSnapshot,
+                CompactTables,
+                Decommission,
+                Drain,
+                FlushMemtables,
+                LoadSnapshot,
+                Move,
+                Rebuild,
+                RemoveNode,
+                Repair,
+                StreamRanges,
+                TakeSnapshot,
+                UnsafeRecover {
     /** {@return the node whose ring position or data the operation changes} */
     NodeId node();
 

@@ -11,15 +11,24 @@ import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.ClearSnapshot;
+import io.ringsim.operation.CompactTables;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Drain;
 import io.ringsim.operation.FlushMemtables;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.StreamRanges;
+import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.report.Markup;
 import io.ringsim.report.PlanSummary.Instruction;
@@ -215,22 +224,34 @@ public final class Runbook {
             return;
         }
         Request request = plan.operation().request(Request.class).orElseThrow();
-        switch (request.kind()) {
-            case BOOTSTRAP -> addBootstrap(plan, request);
-            case JOIN -> addInstruction(plan.node(), untilNormal(plan), startCommands(plan, request));
-            case REPLACE -> addReplacement(plan, (Replace) request);
-            case DECOMMISSION -> addDecommission(plan, (Decommission) request);
-            case REMOVE, ASSASSINATE -> addRemoval(plan, action);
-            case ALTER -> addAlter(plan, (Alter) request);
-            default -> addSingleCommand(plan, request, action);
+        switch (request) {
+            case Bootstrap _ -> addBootstrap(plan, request);
+            case Join _ -> addInstruction(plan.node(), untilNormal(plan), startCommands(plan, request));
+            case Replace replace -> addReplacement(plan, replace);
+            case Decommission decommission -> addDecommission(plan, decommission);
+            case RemoveNode _, Assassinate _ -> addRemoval(plan, action);
+            case Alter alter -> addAlter(plan, alter);
+            case Rebuild rebuild -> addCommand(plan, isV06 ? fullRepair() : rebuildCommand(rebuild));
+            case Move move ->
+                addCommand(
+                        plan,
+                        nodetool + "move " + (isV06 ? "" : "-- ")
+                                + quote(move.token().toString()));
+            case Repair _ -> addCommand(plan, repairCommand((OperatorAction.Requested) action));
+            case Cleanup _ -> addInstruction(plan.node(), untilReturn(plan), withSnapshotCheck(nodetool + "cleanup"));
+            case FlushMemtables _ -> addCommand(plan, forAllKeyspaces("flush"));
+            case UnsafeRecover _ ->
+                addCommand(
+                        plan,
+                        "ringsim admin unsafe-recover --force --live HOST:PORT --node "
+                                + quote(request.node().value()));
+            case StreamRanges _, CompactTables _, TakeSnapshot _, ClearSnapshot _, LoadSnapshot _, Drain _ ->
+                addCommand(plan, nodetoolCommand(request));
         }
     }
 
-    private void addSingleCommand(Plan plan, Request request, Step.Action action) {
-        String waitFor = UNTIL_COMMAND_RETURNS + (plan.duration().toSeconds() == 0 ? "" : durationNote(plan));
-        String command = command(request, action);
-        addInstruction(
-                plan.node(), waitFor, request instanceof Cleanup ? withSnapshotCheck(command) : List.of(command));
+    private void addCommand(Plan plan, String command) {
+        addInstruction(plan.node(), untilReturn(plan), List.of(command));
     }
 
     private List<String> withSnapshotCheck(String command) {
@@ -303,6 +324,10 @@ public final class Runbook {
 
     private List<String> watchCommands(Request running) {
         return List.of("# the " + running.name() + " is already running", nodetool + (isV06 ? "streams" : "netstats"));
+    }
+
+    private static String untilReturn(Plan plan) {
+        return UNTIL_COMMAND_RETURNS + (plan.duration().toSeconds() == 0 ? "" : durationNote(plan));
     }
 
     private String untilNormal(Plan plan) {
@@ -552,24 +577,7 @@ public final class Runbook {
         return cql + "}";
     }
 
-    private String command(Request request, Step.Action action) {
-        if (request instanceof Rebuild rebuild) {
-            return isV06 ? fullRepair() : rebuildCommand(rebuild);
-        }
-        if (request instanceof Move move) {
-            return nodetool + "move " + (isV06 ? "" : "-- ")
-                    + quote(move.token().toString());
-        }
-        if (request instanceof Repair) {
-            return repairCommand((OperatorAction.Requested) action);
-        }
-        if (request instanceof UnsafeRecover) {
-            return "ringsim admin unsafe-recover --force --live HOST:PORT --node "
-                    + quote(request.node().value());
-        }
-        if (request instanceof FlushMemtables) {
-            return forAllKeyspaces("flush");
-        }
+    private String nodetoolCommand(Request request) {
         // Without its options, a command such as clearsnapshot would do more than the simulation did.
         var values = OperatorAction.Requested.of(request).values();
         return values.isEmpty()

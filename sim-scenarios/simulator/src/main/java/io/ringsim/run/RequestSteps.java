@@ -132,25 +132,31 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
     }
 
     private OperatorAction translate() {
-        if (request instanceof Replace replace) {
-            requireLocationOfAddedNode(replace.location());
-            return new OperatorAction.Replace(replace.node(), replace.replaced(), replace.location(), replace.force());
-        }
-        if (request instanceof RemoveNode removal && removal.force()) {
-            return new OperatorAction.ForceRemoval(removal.node());
-        }
-        if (request instanceof JoinRequest join) {
-            requireLocationOfAddedNode(join.location());
-            var tokens = tokensOf(join);
-            boolean streams = join instanceof Bootstrap;
-            require(streams || !tokens.isEmpty(), join.node() + " has no tokens; give the tokens, or their number");
-            var bootstrap = new OperatorAction.Bootstrap(
-                    join.node(), join.location(), Math.max(1, tokens.size()), tokens, streams);
-            return rejoins() ? new OperatorAction.Rejoin(bootstrap) : bootstrap;
-        }
-        Optional<NodeId> coordinator = request.isRunByAnotherNode() ? receiver : Optional.empty();
-        return new OperatorAction.Requested(
-                request, OperatorAction.Requested.of(request).values(), coordinator);
+        return switch (request) {
+            case Replace replace -> {
+                requireLocationOfAddedNode(replace.location());
+                yield new OperatorAction.Replace(
+                        replace.node(), replace.replaced(), replace.location(), replace.force());
+            }
+            case JoinRequest join -> translateJoin(join);
+            case RemoveNode removal when removal.force() -> new OperatorAction.ForceRemoval(removal.node());
+            // Every other request has a form, which defines its step.
+            default ->
+                new OperatorAction.Requested(
+                        request,
+                        OperatorAction.Requested.of(request).values(),
+                        receiver.filter(_ -> request.isRunByAnotherNode()));
+        };
+    }
+
+    private OperatorAction translateJoin(JoinRequest join) {
+        requireLocationOfAddedNode(join.location());
+        var tokens = tokensOf(join);
+        boolean streams = join instanceof Bootstrap;
+        require(streams || !tokens.isEmpty(), join.node() + " has no tokens; give the tokens, or their number");
+        var bootstrap =
+                new OperatorAction.Bootstrap(join.node(), join.location(), Math.max(1, tokens.size()), tokens, streams);
+        return rejoins() ? new OperatorAction.Rejoin(bootstrap) : bootstrap;
     }
 
     /**

@@ -7,9 +7,12 @@ import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.ClearSnapshot;
+import io.ringsim.operation.CompactTables;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Drain;
+import io.ringsim.operation.FlushMemtables;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
@@ -55,16 +58,27 @@ public final class OperationSteps {
         return Steps.begin(operation, steps -> {
             Steps.Next begin = latest -> begin(operation, steps, request, latest, removals);
             var wait = new ReplicationWait(operation, steps, any -> true);
-            return switch (request.kind()) {
+            return switch (request) {
                 // A repair may be what a blocked change needs.
-                case REPAIR -> wait.begin(knowledge, Duration.ZERO, begin, (later, why) -> begin.apply(later));
-                case DECOMMISSION, REBUILD, CLEANUP, LOAD_SNAPSHOT ->
+                case Repair _ -> wait.begin(knowledge, Duration.ZERO, begin, (later, _) -> begin.apply(later));
+                case Decommission _, Rebuild _, Cleanup _, LoadSnapshot _ ->
                     wait.begin(
                             knowledge,
                             ReplicationWait.GRACE_PERIOD,
                             begin,
                             (later, why) -> steps.end(new Operation.Refused(why)));
-                default -> begin.apply(knowledge);
+                case JoinRequest _,
+                        Move _,
+                        RemoveNode _,
+                        Assassinate _,
+                        StreamRanges _,
+                        TakeSnapshot _,
+                        ClearSnapshot _,
+                        FlushMemtables _,
+                        CompactTables _,
+                        Drain _,
+                        Alter _,
+                        UnsafeRecover _ -> begin.apply(knowledge);
             };
         });
     }
@@ -76,35 +90,30 @@ public final class OperationSteps {
             RingKnowledge knowledge,
             Optional<ActorRef<Removals.Command>> removals) {
         var topology = topologyOperations(operation, steps);
-        return switch (request.kind()) {
-            case BOOTSTRAP -> topology.bootstrap((Bootstrap) request, knowledge);
-            case JOIN -> topology.join((Join) request, knowledge);
-            case REPLACE -> topology.replace((Replace) request, knowledge);
-            case DECOMMISSION -> topology.decommission((Decommission) request, knowledge);
-            case MOVE -> topology.move((Move) request, knowledge);
-            case REMOVE ->
+        return switch (request) {
+            case Bootstrap bootstrap -> topology.bootstrap(bootstrap, knowledge);
+            case Join join -> topology.join(join, knowledge);
+            case Replace replace -> topology.replace(replace, knowledge);
+            case Decommission decommission -> topology.decommission(decommission, knowledge);
+            case Move move -> topology.move(move, knowledge);
+            case RemoveNode removal ->
                 topology.refresh(
-                        knowledge, new RemoveNodeSteps(operation, steps, topology, removals.orElseThrow(), (RemoveNode)
-                                request)::begin);
-            case ASSASSINATE ->
-                topology.refresh(
-                        knowledge, new AssassinateSteps(operation, steps, topology, (Assassinate) request)::begin);
-            case REBUILD -> RebuildSteps.begin(operation, steps, topology, (Rebuild) request, knowledge);
-            case REPAIR -> RepairSteps.begin(operation, steps, topology, (Repair) request, knowledge);
-            case STREAM_RANGES ->
-                new StreamRangesSteps(operation, steps, topology, (StreamRanges) request).begin(knowledge);
-            case CLEANUP -> new CleanupSteps(operation, steps, topology, (Cleanup) request).begin(knowledge);
-            case LOAD_SNAPSHOT ->
-                LoadSnapshotSteps.begin(operation, steps, topology, (LoadSnapshot) request, knowledge);
-            case SNAPSHOT -> new StoreSteps(operation, steps).takeSnapshot((TakeSnapshot) request, knowledge);
-            case CLEAR_SNAPSHOT -> new StoreSteps(operation, steps).clearSnapshot((ClearSnapshot) request);
-            case FLUSH -> new StoreSteps(operation, steps).flush();
-            case COMPACT -> new StoreSteps(operation, steps).compact();
-            case DRAIN -> new StoreSteps(operation, steps).drain((Drain) request, knowledge);
-            case ALTER -> new MetadataSteps(operation, steps).alter((Alter) request, knowledge);
-            case UNSAFE_RECOVER -> new MetadataSteps(operation, steps).recover((UnsafeRecover) request, knowledge);
-            case RESTART, RESUME, START ->
-                throw new IllegalArgumentException("no request has the kind " + request.kind());
+                        knowledge,
+                        new RemoveNodeSteps(operation, steps, topology, removals.orElseThrow(), removal)::begin);
+            case Assassinate assassinate ->
+                topology.refresh(knowledge, new AssassinateSteps(operation, steps, topology, assassinate)::begin);
+            case Rebuild rebuild -> RebuildSteps.begin(operation, steps, topology, rebuild, knowledge);
+            case Repair repair -> RepairSteps.begin(operation, steps, topology, repair, knowledge);
+            case StreamRanges ranges -> new StreamRangesSteps(operation, steps, topology, ranges).begin(knowledge);
+            case Cleanup cleanup -> new CleanupSteps(operation, steps, topology, cleanup).begin(knowledge);
+            case LoadSnapshot load -> LoadSnapshotSteps.begin(operation, steps, topology, load, knowledge);
+            case TakeSnapshot snapshot -> new StoreSteps(operation, steps).takeSnapshot(snapshot, knowledge);
+            case ClearSnapshot clear -> new StoreSteps(operation, steps).clearSnapshot(clear);
+            case FlushMemtables _ -> new StoreSteps(operation, steps).flush();
+            case CompactTables _ -> new StoreSteps(operation, steps).compact();
+            case Drain drain -> new StoreSteps(operation, steps).drain(drain, knowledge);
+            case Alter alter -> new MetadataSteps(operation, steps).alter(alter, knowledge);
+            case UnsafeRecover recover -> new MetadataSteps(operation, steps).recover(recover, knowledge);
         };
     }
 
