@@ -9,6 +9,7 @@ import io.ringsim.ring.TokenRange;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Validates the field values of a {@link RequestForm} against the target cluster. */
@@ -83,6 +84,14 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
     /** Builds the request from field values that have already been validated. */
     public Request read(RequestForm form, NodeId node, SortedMap<String, String> values) {
         return form.request(new RequestForm.Arguments(node, partitioner, values));
+    }
+
+    /** Returns a new map with the text of each field that the request has. {@link #read} is the inverse. */
+    public static SortedMap<String, String> textsOf(Request request) {
+        var texts = new TreeMap<String, String>();
+        request.fieldValues().forEach(value -> texts.put(value.getKey(), value.getValue()));
+        texts.values().removeIf(String::isEmpty);
+        return texts;
     }
 
     /** Returns the entry of a flag for {@link Request#fieldValues}. */

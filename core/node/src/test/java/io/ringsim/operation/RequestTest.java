@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The behavior common to all operations, and the preconditions that do not depend on the ring. */
@@ -120,6 +121,25 @@ class RequestTest {
                         "drain 2",
                         "alter 2",
                         "repair 0");
+    }
+
+    private static Stream<Arguments> fieldsOfAllForms() {
+        return RequestForms.ALL.stream()
+                .flatMap(form -> form.fields().stream()
+                        .map(field -> Arguments.argumentSet(form.name() + " " + field.name(), form, field)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fieldsOfAllForms")
+    void aRequestReturnsTheTextOfEachFieldThatItWasMadeFrom(RequestForm form, RequestForm.Field field) {
+        var texts = new TreeMap<String, String>();
+        form.fields().stream()
+                .filter(other -> other.isRequired() || other.equals(field))
+                .forEach(given -> texts.put(given.name(), given.example()));
+
+        var request = form.request(new RequestForm.Arguments(N1, Partitioner.MURMUR3, texts));
+
+        assertThat(FormValues.textsOf(request)).isEqualTo(texts);
     }
 
     @Test

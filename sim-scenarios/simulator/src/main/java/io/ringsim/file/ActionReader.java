@@ -128,13 +128,11 @@ final class ActionReader {
             }
             boolean isGiven = step.value(field.name()).isPresent();
             Optional<String> value = step.read(field.name(), text -> validateField(field, text, formValues));
-            // A flag that is false is stored in the same way as an absent flag.
-            value.filter(text -> field.kind() != RequestForm.Kind.FLAG || text.equals("true"))
-                    .ifPresent(text -> values.put(field.name(), text));
+            value.ifPresent(text -> values.put(field.name(), text));
             isValid &= !isGiven || value.isPresent();
         }
         return isValid
-                ? node.map(id -> new OperatorAction.Requested(formValues.read(form, id, values), values, coordinator))
+                ? node.map(id -> new OperatorAction.Requested(formValues.read(form, id, values), coordinator))
                 : Optional.empty();
     }
 

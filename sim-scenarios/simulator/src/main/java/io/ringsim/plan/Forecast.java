@@ -402,7 +402,7 @@ public record Forecast(
         if (rebuild.isEmpty() || source.isEmpty() || run.change().kind() != Change.Kind.OPERATION) {
             return Optional.empty();
         }
-        var action = OperatorAction.Requested.of(rebuild.get().from(source.get()));
+        var action = new OperatorAction.Requested(rebuild.get().from(source.get()));
         return Optional.of(run.change().withSubject(action));
     }
 

@@ -18,6 +18,7 @@ import io.ringsim.operation.CompactTables;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Drain;
 import io.ringsim.operation.FlushMemtables;
+import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Move;
@@ -47,7 +48,6 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -237,7 +237,7 @@ public final class Runbook {
                         plan,
                         nodetool + "move " + (isV06 ? "" : "-- ")
                                 + quote(move.token().toString()));
-            case Repair _ -> addCommand(plan, repairCommand((OperatorAction.Requested) action));
+            case Repair repair -> addCommand(plan, repairCommand(repair));
             case Cleanup _ -> addInstruction(plan.node(), untilReturn(plan), withSnapshotCheck(nodetool + "cleanup"));
             case FlushMemtables _ -> addCommand(plan, forAllKeyspaces("flush"));
             case UnsafeRecover _ ->
@@ -579,7 +579,7 @@ public final class Runbook {
 
     private String nodetoolCommand(Request request) {
         // Without its options, a command such as clearsnapshot would do more than the simulation did.
-        var values = OperatorAction.Requested.of(request).values();
+        var values = FormValues.textsOf(request);
         return values.isEmpty()
                 ? nodetool + request.nodetoolName()
                 : "# " + nodetool + request.nodetoolName() + " with " + values;
@@ -598,9 +598,8 @@ public final class Runbook {
                 + rebuild.fromDatacenter().map(name -> " -- " + quote(name)).orElse("");
     }
 
-    private String repairCommand(OperatorAction.Requested requested) {
-        var values = new TreeMap<>(requested.values());
-        values.values().removeIf("false"::equals);
+    private String repairCommand(Repair repair) {
+        var values = FormValues.textsOf(repair);
         if (values.containsKey("preview") && !profile.isAtLeast(Profile.V4_0)) {
             return "# Cassandra " + profile + " cannot preview a repair";
         }

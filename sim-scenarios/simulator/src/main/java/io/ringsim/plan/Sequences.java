@@ -130,7 +130,7 @@ public final class Sequences {
         steps.addAll(replicate(
                 topology, source, datacenter, sourceFactor -> factor.orElse(Math.min(sourceFactor, joins.size()))));
         joins.forEach(join -> steps.add(
-                OperatorAction.Requested.of(new Rebuild(join.node(), Optional.of(source), Optional.empty()))));
+                new OperatorAction.Requested(new Rebuild(join.node(), Optional.of(source), Optional.empty()))));
         return steps;
     }
 
@@ -192,11 +192,11 @@ public final class Sequences {
     }
 
     private static OperatorAction leaveAction(Topology topology, NodeId node, boolean force) {
-        return OperatorAction.Requested.of(topology.isUp(node) ? new Decommission(node, force) : new RemoveNode(node));
+        return new OperatorAction.Requested(topology.isUp(node) ? new Decommission(node, force) : new RemoveNode(node));
     }
 
     private static OperatorAction alterAction(NodeId coordinator, String keyspace, String datacenter, int factor) {
-        return OperatorAction.Requested.of(
+        return new OperatorAction.Requested(
                 new Alter(coordinator, Optional.of(keyspace), factor, Optional.of(datacenter)));
     }
 }

@@ -141,11 +141,7 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
             case JoinRequest join -> translateJoin(join);
             case RemoveNode removal when removal.force() -> new OperatorAction.ForceRemoval(removal.node());
             // Every other request has a form, which defines its step.
-            default ->
-                new OperatorAction.Requested(
-                        request,
-                        OperatorAction.Requested.of(request).values(),
-                        receiver.filter(_ -> request.isRunByAnotherNode()));
+            default -> new OperatorAction.Requested(request, receiver.filter(_ -> request.isRunByAnotherNode()));
         };
     }
 

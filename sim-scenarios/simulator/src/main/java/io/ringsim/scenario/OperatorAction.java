@@ -8,6 +8,7 @@ import static io.ringsim.operation.OperationKind.RESTART;
 import static io.ringsim.operation.OperationKind.RESUME;
 
 import io.ringsim.input.Units;
+import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationKind.Effect;
@@ -24,8 +25,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A timeline action in which an operator requests an operation, such as a bootstrap or a repair. */
@@ -255,25 +254,11 @@ public sealed interface OperatorAction extends Step.Action {
      * An operation defined by a {@link RequestForm}. The request goes to the node itself, or to another member if the
      * node is dead.
      *
-     * @param values the form's field values, as written in scenario files
      * @param by the member that coordinates an operation on a dead node; any member if empty
      */
-    record Requested(Request request, SortedMap<String, String> values, Optional<NodeId> by) implements OperatorAction {
-        public Requested {
-            values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
-        }
-
-        /** Returns the action with the field values of its request. */
-        public static Requested of(Request request) {
-            var values = new TreeMap<String, String>();
-            request.fieldValues().forEach(value -> values.put(value.getKey(), value.getValue()));
-            values.values().removeIf(String::isEmpty);
-            return new Requested(request, values, Optional.empty());
-        }
-
-        /** Creates the action without field values. */
+    record Requested(Request request, Optional<NodeId> by) implements OperatorAction {
         public Requested(Request request) {
-            this(request, Collections.emptySortedMap(), Optional.empty());
+            this(request, Optional.empty());
         }
 
         @Override
@@ -295,8 +280,9 @@ public sealed interface OperatorAction extends Step.Action {
         public void write(InlineYaml step, RingSpec ring) {
             by.ifPresent(coordinator -> step.text("by", coordinator.value()));
             var form = RequestForms.findByName(name()).orElseThrow();
+            var texts = FormValues.textsOf(request);
             for (var field : form.fields()) {
-                var value = values.get(field.name());
+                var value = texts.get(field.name());
                 boolean isUnquoted = field.kind() == RequestForm.Kind.FLAG || field.kind() == RequestForm.Kind.COUNT;
                 if (value != null && isUnquoted) {
                     step.put(field.name(), value);

@@ -424,7 +424,7 @@ final class AnyScenario {
                 ? Optional.of(random.pick(nodes))
                 : Optional.<NodeId>empty();
         var filled = new RequestForm.Arguments(node, ring.partitioner(), values);
-        return new OperatorAction.Requested(form.request(filled), values, by);
+        return new OperatorAction.Requested(form.request(filled), by);
     }
 
     private OperatorAction replace(RingSpec.Node dead) {

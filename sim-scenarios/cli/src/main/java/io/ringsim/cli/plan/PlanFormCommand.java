@@ -89,13 +89,12 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
                 .map(OperatorAction.Requested.class::cast);
         var values = new TreeMap<String, String>();
         if (existingOperation.isPresent()) {
-            values.putAll(existingOperation.get().values());
+            values.putAll(FormValues.textsOf(existingOperation.get().request()));
         } else {
             PlanOptions.requireMember(ring, "--node", node);
         }
         Request request = addOptionsAndReadRequest(ring, node, values);
-        var action =
-                new OperatorAction.Requested(request, values, existingOperation.flatMap(OperatorAction.Requested::by));
+        var action = new OperatorAction.Requested(request, existingOperation.flatMap(OperatorAction.Requested::by));
         // A new operation can need preparation to have any effect: a rebuild needs replicas in the datacenter of its
         // node, and a cleanup needs tables with data to drop.
         var steps = new ArrayList<OperatorAction>();

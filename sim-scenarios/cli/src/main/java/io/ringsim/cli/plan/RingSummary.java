@@ -198,7 +198,7 @@ record RingSummary(
         var action = isJoining
                 ? (OperatorAction)
                         base.findStep("bootstrap", node).orElseThrow().action()
-                : OperatorAction.Requested.of(new Decommission(node, /* force= */ true));
+                : new OperatorAction.Requested(new Decommission(node, /* force= */ true));
         var forecast = Forecast.of(Change.operation(base, action), loaded, Forecast.Scope.CHANGE, runner);
         Plan plan = forecast.plans().get(0);
         if (!plan.verdict().works()) {

@@ -78,6 +78,6 @@ final class GeneratedSteps {
         }
         var arguments = new RequestForm.Arguments(node, scenario.ring().partitioner(), values);
         return new OperatorAction.Requested(
-                RequestForms.findByName(kind.toString()).orElseThrow().request(arguments), values, Optional.empty());
+                RequestForms.findByName(kind.toString()).orElseThrow().request(arguments));
     }
 }
