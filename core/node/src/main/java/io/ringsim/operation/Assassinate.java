@@ -24,7 +24,8 @@ public record Assassinate(NodeId node) implements Request {
     static final RequestForm FORM = RequestForm.forDeadNode(
             OperationKind.ASSASSINATE,
             "Forcibly removes a dead node from the ring without re-replicating its data.",
-            Assassinate::new);
+            List.of(),
+            values -> new Assassinate(values.node()));
 
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)

@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -9,6 +10,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -32,7 +34,9 @@ public record RemoveNode(
     static final RequestForm FORM = RequestForm.forDeadNode(
             OperationKind.REMOVE,
             "Removes a dead node from the ring and re-replicates its data from the remaining replicas.",
-            RemoveNode::new);
+            List.of(Field.flag(
+                    "force", "do not wait for other nodes that are down, although replicas may then lack data")),
+            values -> new RemoveNode(values.node(), values.flag("force"), List.of()));
 
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)
@@ -119,5 +123,11 @@ public record RemoveNode(
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(REPAIR_AFTERWARDS);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(FormValues.flag("force", force));
     }
 }

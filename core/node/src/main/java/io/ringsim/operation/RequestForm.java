@@ -146,13 +146,9 @@ public record RequestForm(
     }
 
     /** Creates the form of an operation that another member runs for a dead node. */
-    static RequestForm forDeadNode(OperationKind kind, String description, Function<NodeId, Request> parser) {
-        return new RequestForm(
-                kind.toString(),
-                description,
-                /* isRunByAnotherNode= */ true,
-                List.of(),
-                arguments -> parser.apply(arguments.node()));
+    static RequestForm forDeadNode(
+            OperationKind kind, String description, List<Field> fields, Function<Arguments, Request> parser) {
+        return new RequestForm(kind.toString(), description, /* isRunByAnotherNode= */ true, fields, parser);
     }
 
     public Request request(Arguments arguments) {

@@ -34,7 +34,7 @@ public final class AdminParameters {
         // These operations and parameters have no request form: HostControls handles them itself.
         byOperation.put("init", new TreeSet<>());
         List.of("cancel", "snapshots").forEach(name -> parametersOf.apply(name).add("node"));
-        List.of("leave", "remove").forEach(name -> parametersOf.apply(name).add("force"));
+        parametersOf.apply("leave").add("force");
         parametersOf.apply("load-snapshot").add("directory");
         parametersOf.apply("set").add("node");
         SettingTable.streamThrottles()

@@ -90,10 +90,6 @@ final class ActionReader {
             markAllKeysKnown(step);
             return Optional.empty();
         }
-        if (TimelineReader.runsOperation(step, OperationKind.REMOVE)
-                && step.bool("force").orElse(false)) {
-            return readNode(step).map(OperatorAction.ForceRemoval::new);
-        }
         if (TimelineReader.runsOperation(step, OperationKind.JOIN)) {
             return readNode(step).map(OperatorAction.JoinRing::new);
         }

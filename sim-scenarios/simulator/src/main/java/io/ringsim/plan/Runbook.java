@@ -309,7 +309,7 @@ public final class Runbook {
     }
 
     private void addRemoval(Plan plan, Step.Action action) {
-        boolean isForced = action instanceof OperatorAction.ForceRemoval;
+        boolean isForced = action instanceof OperatorAction removal && removal.isForcedRemoval();
         var commands = new ArrayList<>(List.of(removalCommand(plan)));
         if (isForced && !isV06) {
             commands.add("nodetool removenode force    # in a second shell, once the removal has stalled");

@@ -129,7 +129,7 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
 
     @Override
     public void forceRemoval() {
-        ring.runForOperation().execute(List.of(new OperatorAction.ForceRemoval(node().id())));
+        ring.runForOperation().execute(List.of(new OperatorAction.Requested(new RemoveNode(node().id()).withForce())));
     }
 
     @Override

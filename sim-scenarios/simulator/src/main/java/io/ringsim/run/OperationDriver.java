@@ -175,7 +175,7 @@ final class OperationDriver implements RingObserver {
         }
 
         // Forcing a running removal returns the operation of the step that began it, and only that step may retry it.
-        boolean forcesRunningRemoval = action instanceof OperatorAction.ForceRemoval
+        boolean forcesRunningRemoval = action.isForcedRemoval()
                 && operation.hasBegun()
                 && operation.request(RemoveNode.class).filter(RemoveNode::force).isEmpty();
         boolean isRetried = step.retry().isPresent() && !forcesRunningRemoval;
@@ -314,8 +314,7 @@ final class OperationDriver implements RingObserver {
      * not count, because it may be waiting for that attempt.
      */
     private boolean wouldAbortAnother(OperatorAction action, TrackedOperation lastAttempt) {
-        boolean isRemoval = action.name().equals(OperationKind.REMOVE.toString())
-                && !(action instanceof OperatorAction.ForceRemoval);
+        boolean isRemoval = action.name().equals(OperationKind.REMOVE.toString()) && !action.isForcedRemoval();
         boolean isAlter = action.name().equals(OperationKind.ALTER.toString());
         return ring.unfinishedOperations().stream()
                 .filter(running -> running.startedAt().compareTo(lastAttempt.startedAt()) >= 0)

@@ -68,7 +68,7 @@ final class Operator {
 
     /** Sends the request of a step to its node. If no node can receive it, the returned operation has been refused. */
     TrackedOperation begin(OperatorAction action) {
-        if (action instanceof OperatorAction.ForceRemoval force) {
+        if (action instanceof OperatorAction.Requested force && force.isForcedRemoval()) {
             return forceRemoval(force);
         }
         if (action instanceof OperatorAction.Requested requested
@@ -261,7 +261,7 @@ final class Operator {
     }
 
     /** Forces the removal on the node that coordinates it. The original removal operation reports the outcome. */
-    private TrackedOperation forceRemoval(OperatorAction.ForceRemoval force) {
+    private TrackedOperation forceRemoval(OperatorAction.Requested force) {
         var coordinator = ring.nodes().stream()
                 .filter(RunningNode::isRunning)
                 .filter(node -> unfinishedOperationOf(node)
@@ -271,7 +271,7 @@ final class Operator {
                 .findFirst();
         coordinator.ifPresent(RunningNode::forceRemoval);
         if (coordinator.isEmpty() && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
-            return requestFromPeer(new OperatorAction.Requested(new RemoveNode(force.node()).withForce()));
+            return requestFromPeer(new OperatorAction.Requested(force.request()));
         }
         return coordinator
                 .flatMap(RunningNode::operation)

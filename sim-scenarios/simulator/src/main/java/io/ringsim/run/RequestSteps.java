@@ -4,7 +4,6 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Refused;
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.TokenChoice;
@@ -139,7 +138,6 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
                         replace.node(), replace.replaced(), replace.location(), replace.force());
             }
             case JoinRequest join -> translateJoin(join);
-            case RemoveNode removal when removal.force() -> new OperatorAction.ForceRemoval(removal.node());
             // Every other request has a form, which defines its step.
             default -> new OperatorAction.Requested(request, receiver.filter(_ -> request.isRunByAnotherNode()));
         };

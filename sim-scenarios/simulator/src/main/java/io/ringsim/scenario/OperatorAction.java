@@ -7,6 +7,7 @@ import static io.ringsim.operation.OperationKind.REPLACE;
 import static io.ringsim.operation.OperationKind.RESTART;
 import static io.ringsim.operation.OperationKind.RESUME;
 
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.input.Units;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Join;
@@ -63,7 +64,12 @@ public sealed interface OperatorAction extends Step.Action {
         return kind().has(Effect.TARGETS_DEAD_NODE);
     }
 
-    /** Returns whether the operation puts its node into the given state, temporarily or permanently. */
+    /** Returns whether the action forces the running removal. With the metadata log, it starts one if none is running. */
+default boolean isForcedRemoval() {
+return this instanceof Requested(RemoveNode removal, _) && removal.force();
+}
+
+/** Returns whether the operation puts its node into the given state, temporarily or permanently. */
     boolean leadsTo(NodeState state);
 
     @Override
@@ -110,7 +116,7 @@ public sealed interface OperatorAction extends Step.Action {
     }
 
     /**
-     * Returns the request to send to the node, or empty if this action continues an earlier request.
+     * Returns the request to send to the node, or empty if this action can continue an earlier request.
      *
      * @param joinerTokens the generated tokens of the bootstrapping nodes
      */
@@ -273,7 +279,7 @@ public sealed interface OperatorAction extends Step.Action {
 
         @Override
         public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
-            return Optional.of(request);
+            return isForcedRemoval() ? Optional.empty() : Optional.of(request);
         }
 
         @Override
@@ -295,29 +301,6 @@ public sealed interface OperatorAction extends Step.Action {
         @Override
         public boolean leadsTo(NodeState state) {
             return request.statuses().stream().anyMatch(state::matches);
-        }
-    }
-
-    /** Forces the running removal of a dead member. With the metadata log, starts a forced removal if none is running. */
-    record ForceRemoval(NodeId node) implements OperatorAction {
-        @Override
-        public OperationKind kind() {
-            return REMOVE;
-        }
-
-        @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void write(InlineYaml step, RingSpec ring) {
-            step.put("force", "true");
-        }
-
-        @Override
-        public boolean leadsTo(NodeState state) {
-            return state == NodeState.LEFT;
         }
     }
 

@@ -100,10 +100,9 @@ final class Recoveries {
     /** Returns whether the step assigns ranges to a node that does not stream them. */
     private static boolean skipsStreaming(Step step) {
         var action = step.action();
-        return action instanceof OperatorAction.ForceRemoval
-                || (action instanceof OperatorAction.Bootstrap joining && !joining.streams())
+        return (action instanceof OperatorAction.Bootstrap joining && !joining.streams())
                 || (action instanceof OperatorAction.Requested requested
-                        && requested.request().kind().has(Effect.SKIPS_STREAMING));
+                        && (requested.isForcedRemoval() || requested.kind().has(Effect.SKIPS_STREAMING)));
     }
 
     /**
@@ -122,12 +121,12 @@ final class Recoveries {
         return comparesReplicas || hasShortGcGrace || deadMembers > 1;
     }
 
-    /** Returns the dead member that the step replaces or removes. */
+    /** Returns the dead member that the step replaces or removes. A forced removal counts as part of an earlier step. */
     static Optional<NodeId> deadMemberOf(Step step) {
         if (step.action() instanceof OperatorAction.Replace replace) {
             return Optional.of(replace.dead());
         }
-        return step.action() instanceof OperatorAction.Requested requested
+        return step.action() instanceof OperatorAction.Requested requested && !requested.isForcedRemoval()
                 ? requested.request().deadNode()
                 : Optional.empty();
     }

@@ -397,9 +397,6 @@ final class AnyScenario {
     }
 
     private OperatorAction asked(RingSpec ring, RequestForm form, NodeId node) {
-        if (form.name().equals("remove") && random.withProbability(0.2)) {
-            return new OperatorAction.ForceRemoval(node);
-        }
         var values = new TreeMap<String, String>();
         for (var field : form.fields()) {
             if (field.isRequired() || random.withProbability(0.5)) {

@@ -439,13 +439,17 @@ public final class OperationGenerator {
                 addForProcess(at, dead, id -> steps.request(kind, id));
                 forcedAt = at.plus(scenario.model().ringDelay());
             }
-            addForProcess(forcedAt, dead, OperatorAction.ForceRemoval::new);
+            addForProcess(forcedAt, dead, this::forcedRemoval);
             return;
         }
         addForProcess(at, dead, id -> steps.request(kind, id));
         if (kind == REMOVE && !usesWholeHosts() && random.withProbability(SHORTCUT_PROBABILITY)) {
-            addForProcess(at.plus(scenario.model().ringDelay()), dead, OperatorAction.ForceRemoval::new);
+            addForProcess(at.plus(scenario.model().ringDelay()), dead, this::forcedRemoval);
         }
+    }
+
+    private OperatorAction forcedRemoval(NodeId dead) {
+        return steps.request(REMOVE, dead, "force", "true");
     }
 
     /** Returns whether another replica of a dead node's ranges may be dead too, for which an unforced operation would wait. */
