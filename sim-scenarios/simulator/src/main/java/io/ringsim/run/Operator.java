@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -68,28 +69,28 @@ final class Operator {
 
     /** Sends the request of a step to its node. If no node can receive it, the returned operation has been refused. */
     TrackedOperation begin(OperatorAction action) {
-        if (action instanceof OperatorAction.Requested force && force.isForcedRemoval()) {
-            return forceRemoval(force);
-        }
-        if (action instanceof OperatorAction.Requested requested
-                && requested.request().isRunByAnotherNode()) {
-            return requestFromPeer(requested);
-        }
+        return switch (action) {
+            case OperatorAction.Requested removal when removal.isForcedRemoval() -> forceRemoval(removal);
+            case OperatorAction.Requested eviction when eviction.evicts() -> requestFromPeer(eviction);
+            case OperatorAction.Requested requested -> operate(action, node -> node.operate(requested.request()));
+            case OperatorAction.Replace replace -> replace(replace, ring.find(replace.node()));
+            case OperatorAction.Bootstrap bootstrap -> bootstrap(bootstrap, ring.find(bootstrap.node()));
+            case OperatorAction.Rejoin(var join) ->
+                operate(action, node -> node.operate(rejoinRequest(node, join.numTokens(), join.tokens())));
+            case OperatorAction.Resume _ -> operate(action, node -> node.operate(node.resumeRequest()));
+            case OperatorAction.JoinRing _ -> operate(action, RunningNode::endSurvey);
+            case OperatorAction.DrainAndRestart restart ->
+                operate(action, node -> node.drainAndRestart(restart.downtime()));
+        };
+    }
 
-        var existingNode = ring.find(action.node());
-        if (action instanceof OperatorAction.Replace replace) {
-            return replace(replace, existingNode);
-        }
-        if (existingNode.isPresent() && !existingNode.get().isRunning()) {
-            return refuseAsDown(action, action.node());
-        }
-        if (existingNode.isEmpty() && !(action instanceof OperatorAction.Bootstrap)) {
+    /** Starts an operation on the node that the action applies to, unless that node does not exist or is down. */
+    private TrackedOperation operate(OperatorAction action, Function<RunningNode, TrackedOperation> start) {
+        var node = ring.find(action.node());
+        if (node.isEmpty()) {
             return refuse(action, Cause.NOT_A_MEMBER, "node " + action.node() + " does not exist yet");
         }
-        if (action instanceof OperatorAction.Bootstrap bootstrap) {
-            return bootstrap(bootstrap, existingNode);
-        }
-        return operate(action);
+        return node.get().isRunning() ? start.apply(node.get()) : refuseAsDown(action, action.node());
     }
 
     /** Returns the request with which a node that has had a place in the ring, or has tried to get one, joins anew. */
@@ -108,6 +109,9 @@ final class Operator {
     }
 
     private TrackedOperation bootstrap(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existingNode) {
+        if (existingNode.isPresent() && !existingNode.get().isRunning()) {
+            return refuseAsDown(bootstrap, bootstrap.node());
+        }
         if (allocatesOwnTokens(bootstrap)) {
             return existingNode
                     .orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
@@ -118,23 +122,8 @@ final class Operator {
         } catch (CassandraTokenAllocator.Rejected rejected) {
             return refuse(bootstrap, Cause.INVALID_REQUEST, String.valueOf(rejected.getMessage()));
         }
-        return operate(bootstrap);
-    }
-
-    /** Sends the request of an action to the node that the action applies to, which must be running. */
-    private TrackedOperation operate(OperatorAction action) {
-        var node = ring.node(action.node());
-        if (action instanceof OperatorAction.DrainAndRestart restart) {
-            return node.drainAndRestart(restart.downtime());
-        }
-        if (action instanceof OperatorAction.JoinRing) {
-            return node.endSurvey();
-        }
-        if (action instanceof OperatorAction.Rejoin rejoin) {
-            return node.operate(
-                    rejoinRequest(node, rejoin.join().numTokens(), rejoin.join().tokens()));
-        }
-        return node.operate(action.request(joinerTokens).orElseGet(node::resumeRequest));
+        return ring.node(bootstrap.node())
+                .operate(bootstrap.request(joinerTokens).orElseThrow());
     }
 
     /** Adds a new node with its tokens, or allocates tokens again for a node whose bootstrap was refused. */

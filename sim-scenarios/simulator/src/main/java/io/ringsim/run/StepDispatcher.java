@@ -41,27 +41,23 @@ final class StepDispatcher {
     }
 
     private StepProgress execute(Step step) {
-        if (step.action() instanceof CqlStep statement) {
-            return parts.statements.start(statement, step.retry())::get;
-        }
-        if (step.action() instanceof SettingChange change) {
-            return changeSettings(change);
-        }
-        if (step.action() instanceof ClientStep.Move move) {
-            parts.history.workloads().stream()
-                    .filter(running -> move.appliesTo(running.workload().name()))
-                    .forEach(running -> running.move(move.from(), move.datacenter()));
-            ring.traffic().moveClients(table -> move.appliesTo(table.toString()), move.from(), move.datacenter());
-        }
-        if (step.action() instanceof ClientStep client) {
-            return parts.stepClient.start(client);
-        }
-        if (step.action() instanceof Start start) {
-            return parts.operations.startNode(step, start);
-        }
-        return step.action() instanceof Fault fault
-                ? parts.faults.start(fault, step)
-                : parts.operations.start(step, (OperatorAction) step.action());
+        return switch (step.action()) {
+            case CqlStep statement -> parts.statements.start(statement, step.retry())::get;
+            case SettingChange change -> changeSettings(change);
+            case ClientStep.Move move -> moveClients(move);
+            case ClientStep client -> parts.stepClient.start(client);
+            case Start start -> parts.operations.startNode(step, start);
+            case Fault fault -> parts.faults.start(fault, step);
+            case OperatorAction action -> parts.operations.start(step, action);
+        };
+    }
+
+    private StepProgress moveClients(ClientStep.Move move) {
+        parts.history.workloads().stream()
+                .filter(running -> move.appliesTo(running.workload().name()))
+                .forEach(running -> running.move(move.from(), move.datacenter()));
+        ring.traffic().moveClients(table -> move.appliesTo(table.toString()), move.from(), move.datacenter());
+        return parts.stepClient.start(move);
     }
 
     /** Changes the nodes that nodetool could reach, and logs the result for each node. */

@@ -2,17 +2,16 @@ package io.ringsim.scenario;
 
 import static io.ringsim.operation.OperationKind.BOOTSTRAP;
 import static io.ringsim.operation.OperationKind.DECOMMISSION;
-import static io.ringsim.operation.OperationKind.REMOVE;
 import static io.ringsim.operation.OperationKind.REPLACE;
 import static io.ringsim.operation.OperationKind.RESTART;
 import static io.ringsim.operation.OperationKind.RESUME;
 
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.input.Units;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -65,11 +64,13 @@ public sealed interface OperatorAction extends Step.Action {
     }
 
     /** Returns whether the action forces the running removal. With the metadata log, it starts one if none is running. */
-default boolean isForcedRemoval() {
-return this instanceof Requested(RemoveNode removal, _) && removal.force();
-}
+    default boolean isForcedRemoval() {
+        return this instanceof Requested requested
+                && requested.request() instanceof RemoveNode removal
+                && removal.force();
+    }
 
-/** Returns whether the operation puts its node into the given state, temporarily or permanently. */
+    /** Returns whether the operation puts its node into the given state, temporarily or permanently. */
     boolean leadsTo(NodeState state);
 
     @Override
