@@ -5,6 +5,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
@@ -52,8 +53,12 @@ import java.util.function.Predicate;
  * <p>The runner polls {@link #hasNewEvents} to learn when it must evaluate the timeline and the expectations again.
  */
 public final class RunLog implements RingObserver {
-    /** A requested operation and its name in the scenario file. */
-    public record RequestedOperation(String name, TrackedOperation operation) {}
+    /** An operation and the kind of the step that has requested it. A {@code resume} runs a bootstrap, for example. */
+    public record RequestedOperation(OperationKind kind, TrackedOperation operation) {
+        public String name() {
+            return kind.toString();
+        }
+    }
 
     private final RunListener listener;
     /** Passes an event to {@link #activity} and then to the listener. */
@@ -267,8 +272,8 @@ public final class RunLog implements RingObserver {
      * Records the start of an operation. If the operation is already known, as when a step forces a removal or finds an
      * operation that the node began by itself, it is only added to {@link #adoptedOperations()}.
      */
-    public void logOperationStart(Duration now, String name, TrackedOperation operation) {
-        var entry = new RequestedOperation(name, operation);
+    public void logOperationStart(Duration now, OperationKind kind, TrackedOperation operation) {
+        var entry = new RequestedOperation(kind, operation);
         boolean isAlreadyLogged = operationIds.putIfAbsent(operation, operationIds.size() + 1) != null;
         if (isAlreadyLogged) {
             adoptedOperations.add(entry);
@@ -278,8 +283,8 @@ public final class RunLog implements RingObserver {
         requested.add(entry);
         openOperations.add(entry);
         var dead = operation.deadNode().filter(node -> !node.equals(operation.node()));
-        events.accept(
-                new RunEvent.OperationStarted(now, operation.node(), name, dead, /* operationId= */ requested.size()));
+        events.accept(new RunEvent.OperationStarted(
+                now, operation.node(), entry.name(), dead, /* operationId= */ requested.size()));
     }
 
     public void logOperationEnd(Duration now, RequestedOperation entry, Outcome outcome) {

@@ -17,7 +17,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -371,19 +370,14 @@ public record Forecast(
     }
 
     private static void requireOperations(Scenario scenario, LoadedRing ring) {
-        var actions = scenario.timeline().stream()
-                .map(Step::action)
-                .filter(OperatorAction.class::isInstance)
-                .toList();
-        if (actions.isEmpty()) {
+        var kinds = OperatorAction.kindsOf(scenario.timeline());
+        if (kinds.isEmpty()) {
             throw BadInputException.in(
                     ring.file(),
                     "the timeline has no operation to plan",
                     "add one, or name it: ringsim plan add --ring FILE");
         }
-        boolean hasUnsafeRecover =
-                actions.stream().anyMatch(action -> action.name().equals(OperationKind.UNSAFE_RECOVER.toString()));
-        if (hasUnsafeRecover && scenario.profile() != Profile.RINGSIM) {
+        if (kinds.contains(OperationKind.UNSAFE_RECOVER) && scenario.profile() != Profile.RINGSIM) {
             throw BadInputException.in(
                     ring.file(),
                     "Cassandra " + scenario.profile() + " has no " + OperationKind.UNSAFE_RECOVER,

@@ -73,7 +73,7 @@ public final class NodeStarts {
     public TrackedOperation track(RunningNode node) {
         if (node.isRunning()) {
             var refusal = new Refused(Cause.WRONG_STATE, node + " is already running");
-            return TrackedOperation.refused(OperationKind.START.toString(), node.id(), ring, refusal);
+            return TrackedOperation.refused(OperationKind.START, node.id(), ring, refusal);
         }
         var start = TrackedOperation.withoutRequest(ring, OperationKind.START, node.id());
         starts.put(node.id(), start);

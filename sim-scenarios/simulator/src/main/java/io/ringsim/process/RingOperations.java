@@ -105,7 +105,7 @@ final class RingOperations {
         if (node.mode() != Mode.JOINING || !hasStreamed) {
             var reason = node.hasBeenNormal() ? " has already joined the ring" : " has not completed its bootstrap";
             var refusal = new Operation.Refused(Operation.Cause.WRONG_STATE, node + reason);
-            return TrackedOperation.refused(OperationKind.JOIN.toString(), node.id(), ring, refusal);
+            return TrackedOperation.refused(OperationKind.JOIN, node.id(), ring, refusal);
         }
         var operation = TrackedOperation.of(ring, node.unfinishedJoin().orElseThrow());
         send(node, new Join(node.id(), node.location(), node.tokens()), outcome -> end(operation, outcome));
@@ -127,7 +127,7 @@ final class RingOperations {
         var refusal = OrderlyRestart.refusalReason(node);
         if (refusal.isPresent()) {
             return TrackedOperation.refused(
-                    OrderlyRestart.NAME,
+                    OperationKind.RESTART,
                     node.id(),
                     ring,
                     new Operation.Refused(Operation.Cause.WRONG_STATE, refusal.get()));

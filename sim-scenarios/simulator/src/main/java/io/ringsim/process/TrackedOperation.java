@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * operation has ended. Not thread-safe.
  */
 public final class TrackedOperation {
-    private final String name;
+    private final OperationKind kind;
     private final Optional<Request> request;
     private final NodeId node;
     private final Duration startedAt;
@@ -38,8 +38,8 @@ public final class TrackedOperation {
     private Duration endedAt = Duration.ZERO;
     private @Nullable Outcome outcome;
 
-    private TrackedOperation(RunningRing ring, String name, NodeId node, Optional<Request> request) {
-        this.name = name;
+    private TrackedOperation(RunningRing ring, OperationKind kind, NodeId node, Optional<Request> request) {
+        this.kind = kind;
         this.node = node;
         this.request = request;
         this.startedAt = ring.now();
@@ -47,7 +47,7 @@ public final class TrackedOperation {
     }
 
     static TrackedOperation of(RunningRing ring, Request request) {
-        return new TrackedOperation(ring, request.name(), request.node(), Optional.of(request));
+        return new TrackedOperation(ring, request.kind(), request.node(), Optional.of(request));
     }
 
     static TrackedOperation automatic(RunningRing ring, Request request) {
@@ -65,12 +65,12 @@ public final class TrackedOperation {
     }
 
     static TrackedOperation withoutRequest(RunningRing ring, OperationKind kind, NodeId node) {
-        return new TrackedOperation(ring, kind.toString(), node, Optional.empty());
+        return new TrackedOperation(ring, kind, node, Optional.empty());
     }
 
     /** {@return whether this is the start of a process} */
     public boolean isStart() {
-        return name.equals(OperationKind.START.toString());
+        return kind == OperationKind.START;
     }
 
     /** {@return whether this is a join in write survey mode, whose completion does not make its node a member} */
@@ -84,7 +84,7 @@ public final class TrackedOperation {
 
     /** {@return whether this is an orderly restart} */
     public boolean isRestart() {
-        return name.equals(OrderlyRestart.NAME);
+        return kind == OperationKind.RESTART;
     }
 
     /**
@@ -92,8 +92,8 @@ public final class TrackedOperation {
      *
      * @return an operation that is already done
      */
-    public static TrackedOperation refused(String name, NodeId node, RunningRing ring, Refused refusal) {
-        var operation = new TrackedOperation(ring, name, node, Optional.empty());
+    public static TrackedOperation refused(OperationKind kind, NodeId node, RunningRing ring, Refused refusal) {
+        var operation = withoutRequest(ring, kind, node);
         operation.end(refusal, ring.now());
         return operation;
     }
@@ -118,28 +118,32 @@ public final class TrackedOperation {
 
     @Override
     public String toString() {
-        return name + " " + node;
+        return kind + " " + node;
     }
 
     /** {@return the operation's name, as in {@link Request#name}} */
     public String name() {
-        return name;
+        return kind.toString();
+    }
+
+    /** {@return the operation's kind, which it has even if it was refused before it had a request} */
+    public OperationKind kind() {
+        return kind;
     }
 
     /** {@return whether the operation's request is of the given type} */
-    public boolean hasRequestType(Class<? extends Request> kind) {
-        return request.filter(kind::isInstance).isPresent();
+    public boolean hasRequestType(Class<? extends Request> type) {
+        return request.filter(type::isInstance).isPresent();
     }
 
     /** Returns the request, if the operation has one of that type. */
-    public <R extends Request> Optional<R> request(Class<R> kind) {
-        return request.filter(kind::isInstance).map(kind::cast);
+    public <R extends Request> Optional<R> request(Class<R> type) {
+        return request.filter(type::isInstance).map(type::cast);
     }
 
-    /** {@return whether the operation has a request whose kind has the given effect} */
+    /** {@return whether the operation has a request, and its kind has the given effect} */
     public boolean hasEffect(Effect effect) {
-        return request.filter(requested -> requested.kind().has(effect, protocol))
-                .isPresent();
+        return request.isPresent() && kind.has(effect, protocol);
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
@@ -249,7 +253,7 @@ public final class TrackedOperation {
     /** {@return a text such as {@code decommission n4} or {@code alter shop}} */
     public String label() {
         return request(Alter.class)
-                .map(alter -> name + " " + alter.keyspace().orElse("keyspaces"))
+                .map(alter -> kind + " " + alter.keyspace().orElse("keyspaces"))
                 .orElseGet(this::toString);
     }
 

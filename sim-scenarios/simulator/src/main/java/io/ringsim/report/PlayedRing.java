@@ -4,6 +4,7 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.report.Play.PlayedNode;
 import io.ringsim.report.player.Recording;
 import io.ringsim.report.player.Recording.StateChange;
@@ -195,7 +196,7 @@ final class PlayedRing {
             }
         }
         for (var operation : recording.operations()) {
-            if (operation.operation().equals("restart")) {
+            if (OperationKind.findByName(operation.operation()).orElse(null) == OperationKind.RESTART) {
                 downtimeOf(operation).ifPresent(downtimes::add);
             }
         }
@@ -317,8 +318,9 @@ final class PlayedRing {
         if (operation.outcome() != Outcome.COMPLETED && operation.outcome() != Outcome.INCOMPLETE) {
             return Optional.empty();
         }
-        return List.of("remove", "assassinate").contains(operation.operation())
-                ? Optional.of(operation.node())
-                : operation.dead();
+        boolean evicts = OperationKind.findByName(operation.operation())
+                .filter(kind -> kind.has(OperationKind.Effect.TARGETS_DEAD_NODE))
+                .isPresent();
+        return evicts ? Optional.of(operation.node()) : operation.dead();
     }
 }

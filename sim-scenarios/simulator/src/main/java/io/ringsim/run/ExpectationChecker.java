@@ -9,6 +9,7 @@ import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Period;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.probe.Probe;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
@@ -223,8 +224,9 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public List<TrackedOperation> startedOperations(String operation, NodeId node) {
+        var kind = OperationKind.findByName(operation).orElse(null);
         return Stream.concat(parts.log.requested().stream(), parts.log.adoptedOperations().stream())
-                .filter(requested -> requested.name().equals(operation))
+                .filter(requested -> requested.kind() == kind)
                 .map(RunLog.RequestedOperation::operation)
                 .distinct()
                 .filter(running -> running.node().equals(node))

@@ -73,9 +73,7 @@ final class FollowUps {
                     + (isInterruptedRemoval ? "the interrupted " : "") + operation + " may not have streamed";
             operationsWithGaps.add(operation);
         }
-        // A refused operation has a name, but no request.
-        boolean isRepair = operation.name().equals(OperationKind.REPAIR.toString());
-        if (isRepair && !awaitsExpiredHints && hasOutlastedGcGrace()) {
+        if (operation.kind() == OperationKind.REPAIR && !awaitsExpiredHints && hasOutlastedGcGrace()) {
             awaitsExpiredHints = true;
             lastStepWithGaps = Optional.of(step);
             repairReason = "a repair with retry makes up for the hints that expire after gc_grace";

@@ -171,7 +171,7 @@ final class OperationDriver implements RingObserver {
         var operation = begin(action);
         log.operationLog().onStep(step, operation);
         if (isJoinRepeatedAtStart(operation)) {
-            awaitedJoins.put(operation, new RunLog.RequestedOperation(action.name(), operation));
+            awaitedJoins.put(operation, new RunLog.RequestedOperation(action.kind(), operation));
         }
 
         // Forcing a running removal returns the operation of the step that began it, and only that step may retry it.
@@ -194,7 +194,7 @@ final class OperationDriver implements RingObserver {
             return faults.start(start, step);
         }
         var operation = ring.starts().track(node.get());
-        log.logOperationStart(ring.now(), start.name(), operation);
+        log.logOperationStart(ring.now(), OperationKind.START, operation);
         log.operationLog().onStep(step, operation);
         faults.start(start, step);
         return operation::endedAt;
@@ -209,7 +209,7 @@ final class OperationDriver implements RingObserver {
         preparer.prepareJoin(action);
         var operation = operator.begin(action);
         ring.steadyState().end();
-        log.logOperationStart(ring.now(), action.name(), operation);
+        log.logOperationStart(ring.now(), action.kind(), operation);
         return operation;
     }
 
@@ -230,21 +230,21 @@ final class OperationDriver implements RingObserver {
             log.logAddedStep(operation.name(), operation.node(), "a node repeats an unfinished join when it starts");
         }
         ring.steadyState().end();
-        log.logOperationStart(now, operation.name(), operation);
+        log.logOperationStart(now, operation.kind(), operation);
     }
 
     /** Starts an operation of a test. Its outcome is not checked before {@link #checkDeferredOutcomes}. */
     TrackedOperation startForTest(OperatorAction action) {
         var operation = begin(action);
-        deferredOperations.add(new RunLog.RequestedOperation(action.name(), operation));
+        deferredOperations.add(new RunLog.RequestedOperation(action.kind(), operation));
         return operation;
     }
 
     /** Refuses a request of a test without a step. It fails the run unless the test has seen its outcome. */
     TrackedOperation refuseForTest(Request request, Operation.Refused refusal) {
-        var operation = TrackedOperation.refused(request.name(), request.node(), ring, refusal);
+        var operation = TrackedOperation.refused(request.kind(), request.node(), ring, refusal);
         refusalsWithoutStep.add(operation);
-        deferredOperations.add(new RunLog.RequestedOperation(request.name(), operation));
+        deferredOperations.add(new RunLog.RequestedOperation(request.kind(), operation));
         return operation;
     }
 
@@ -314,8 +314,8 @@ final class OperationDriver implements RingObserver {
      * not count, because it may be waiting for that attempt.
      */
     private boolean wouldAbortAnother(OperatorAction action, TrackedOperation lastAttempt) {
-        boolean isRemoval = action.name().equals(OperationKind.REMOVE.toString()) && !action.isForcedRemoval();
-        boolean isAlter = action.name().equals(OperationKind.ALTER.toString());
+        boolean isRemoval = action.kind() == OperationKind.REMOVE && !action.isForcedRemoval();
+        boolean isAlter = action.kind() == OperationKind.ALTER;
         return ring.unfinishedOperations().stream()
                 .filter(running -> running.startedAt().compareTo(lastAttempt.startedAt()) >= 0)
                 .anyMatch(running -> (isAlter && running.hasRequestType(Alter.class))

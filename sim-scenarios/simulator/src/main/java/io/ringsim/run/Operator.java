@@ -332,10 +332,10 @@ final class Operator {
 
     private TrackedOperation refuseAsDown(OperatorAction action, NodeId down) {
         var refusal = new Operation.Refused(Failures.ofRefusal(Refusal.down(down), down));
-        return TrackedOperation.refused(action.name(), action.node(), ring, refusal);
+        return TrackedOperation.refused(action.kind(), action.node(), ring, refusal);
     }
 
     private TrackedOperation refuse(OperatorAction action, Cause cause, String reason) {
-        return TrackedOperation.refused(action.name(), action.node(), ring, new Operation.Refused(cause, reason));
+        return TrackedOperation.refused(action.kind(), action.node(), ring, new Operation.Refused(cause, reason));
     }
 }

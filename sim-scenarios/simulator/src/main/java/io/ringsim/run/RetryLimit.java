@@ -3,7 +3,9 @@ package io.ringsim.run;
 import io.ringsim.check.operation.HangDetector;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,11 +29,22 @@ import java.util.Set;
 final class RetryLimit {
     private record StreamedRange(String keyspace, TokenRange range, NodeId receiver) {}
 
+    /** What an operation has changed: a keyspace for an alter, through whichever node, and otherwise its node. */
+    private record Completion(OperationKind kind, Optional<NodeId> node, Optional<String> keyspace) {
+        static Completion of(TrackedOperation operation) {
+            var alter = operation.request(Alter.class);
+            return alter.isPresent()
+                    ? new Completion(
+                            operation.kind(), Optional.empty(), alter.get().keyspace())
+                    : new Completion(operation.kind(), Optional.of(operation.node()), Optional.empty());
+        }
+    }
+
     private final RunningRing ring;
     private final SettlingTracker settling;
     private final HangDetector hangs;
     private final Set<StreamedRange> streamedRanges = new HashSet<>();
-    private final Set<String> completedOperations = new HashSet<>();
+    private final Set<Completion> completions = new HashSet<>();
     private Duration lastAchievement = Duration.ZERO;
 
     RetryLimit(RunningRing ring, SettlingTracker settling, HangDetector hangs) {
@@ -41,7 +55,7 @@ final class RetryLimit {
 
     /** Records what an operation has achieved. Call this whenever one ends. */
     void onEnded(TrackedOperation operation) {
-        boolean isNew = operation.isCompleted() && completedOperations.add(operation.label());
+        boolean isNew = operation.isCompleted() && completions.add(Completion.of(operation));
         for (var transfer : operation.progress().transfers()) {
             isNew |= streamedRanges.add(new StreamedRange(transfer.keyspace(), transfer.range(), transfer.to()));
         }
