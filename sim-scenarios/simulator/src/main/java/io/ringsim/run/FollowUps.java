@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 final class FollowUps {
     /** A step that is not in the timeline, and the reason for it, worded to follow "because" in the log. */
-    record Added(Step step, String reason) {}
+    record Added(Step step, OperatorAction action, String reason) {}
 
     private final RunningRing ring;
 
@@ -105,7 +105,7 @@ final class FollowUps {
                         new RemoveNode(departure.getKey()),
                         departure.getKey() + " has left but its peers still list it"))
                 .toList();
-        steps.forEach(added -> unconfirmedDepartures.remove(added.step().node().orElseThrow()));
+        steps.forEach(added -> unconfirmedDepartures.remove(added.action().node()));
         return steps;
     }
 
@@ -154,7 +154,7 @@ final class FollowUps {
     }
 
     private Added followUpOf(Step retriedStep, Request request, String reason) {
-        var step = new Step(new Step.At(ring.now()), new OperatorAction.Requested(request), retriedStep.retry());
-        return new Added(step, reason);
+        var action = new OperatorAction.Requested(request);
+        return new Added(new Step(new Step.At(ring.now()), action, retriedStep.retry()), action, reason);
     }
 }

@@ -1,7 +1,5 @@
 package io.ringsim.run;
 
-import static java.util.Objects.requireNonNull;
-
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.expectation.OperationEnds;
 import io.ringsim.check.operation.HangDetector;
@@ -20,6 +18,7 @@ import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
+import io.ringsim.run.Attempt.Origin;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
@@ -27,14 +26,9 @@ import io.ringsim.scenario.fault.Start;
 import io.ringsim.verdict.Check;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -44,43 +38,6 @@ import java.util.function.Predicate;
  * repairs and removals that are needed afterwards.
  */
 final class OperationDriver implements RingObserver {
-    /** The attempts of a step that have not completed. */
-    private static final class FailedAttempts {
-        private int count;
-        private RunLog.RequestedOperation last;
-
-        /** The repairs that must end before the next attempt. */
-        private final List<TrackedOperation> repairs = new ArrayList<>();
-
-        /** Why the latest of these repairs found too few healthy replicas, if it did. */
-        private Optional<String> unrepairable = Optional.empty();
-
-        FailedAttempts(RunLog.RequestedOperation first) {
-            last = first;
-        }
-
-        void removeEndedRepairs() {
-            for (var repair : repairs) {
-                unrepairable = repair.outcome()
-                        .flatMap(Outcome::failure)
-                        .filter(failure -> failure.cause() == Operation.Cause.NO_HEALTHY_REPLICA
-                                || failure.cause() == Operation.Cause.NODE_DOWN)
-                        .map(Operation.Failure::reason);
-            }
-            repairs.removeIf(TrackedOperation::isDone);
-        }
-
-        Outcome lastOutcome() {
-            var outcome = last.operation().outcome().orElseThrow();
-            if (unrepairable.isEmpty() || outcome.cause() != Operation.Cause.CORRUPT_REPLICA) {
-                return outcome;
-            }
-            var corrupt = outcome.failure().orElseThrow().nodes();
-            var failure = new Operation.Failure(Operation.Cause.NO_HEALTHY_REPLICA, corrupt, unrepairable.get());
-            return new Operation.Failed(failure, outcome.sessions());
-        }
-    }
-
     private final RunningRing ring;
     private final Operator operator;
     private final RunSchedule schedule;
@@ -93,44 +50,13 @@ final class OperationDriver implements RingObserver {
     private final RetryPreparer preparer;
     private final RetryLimit limit;
 
-    /** The failed attempts of each step with retries. */
-    private final IdentityHashMap<Step, FailedAttempts> failedAttempts = new IdentityHashMap<>();
-
-    /** The steps that the operator has given up. */
-    private final List<Step> abandonedSteps = new ArrayList<>();
-
-    /** The repairs of corrupt replicas. If one fails, the next attempt of the retried operation reports the corruption. */
-    private final Set<TrackedOperation> addedRepairs = new HashSet<>();
-
-    /** The step of each operation that is retried until it completes. */
-    private final IdentityHashMap<TrackedOperation, Step> stepsByRetriedOperation = new IdentityHashMap<>();
+    private final AttemptIndex attempts = new AttemptIndex();
 
     /**
-     * The steps with retries, by the label of their operation, such as {@code bootstrap n7}. The label identifies the
-     * step of an attempt that a node has begun by itself.
+     * The requests of a running test, in the order in which it made them. Their outcomes are checked when the test ends,
+     * because it may still accept a failure. Two requests can share one attempt, and each needs its own expectation.
      */
-    private final SortedMap<String, Step> retriedStepsByLabel = new TreeMap<>();
-
-    /**
-     * The operations of a running test. Their outcomes are checked when the test ends, because it may still accept a
-     * failure.
-     */
-    private final List<RunLog.RequestedOperation> deferredOperations = new ArrayList<>();
-
-    /** The refused requests of a test that are not in its timeline, so that no expectation can name them. */
-    private final List<TrackedOperation> refusalsWithoutStep = new ArrayList<>();
-
-    /** The operations whose outcomes the test has accepted. */
-    private final List<RunLog.RequestedOperation> handledOperations = new ArrayList<>();
-
-    /** The progress of the latest attempt of each step. */
-    private final IdentityHashMap<Step, StepProgress> latestAttempts = new IdentityHashMap<>();
-
-    /**
-     * The joins that a node began by itself when it restarted, and that a later step has taken over. The outcome of
-     * such a join is checked under the name of that step, which is in the value.
-     */
-    private final IdentityHashMap<TrackedOperation, RunLog.RequestedOperation> awaitedJoins = new IdentityHashMap<>();
+    private final List<RunLog.RequestedOperation> deferredRequests = new ArrayList<>();
 
     OperationDriver(
             RunningRing ring,
@@ -168,10 +94,12 @@ final class OperationDriver implements RingObserver {
             }
         }
 
-        var operation = begin(action);
+        var attempt = begin(action, Origin.STEP);
+        var operation = attempt.operation();
+        var stepAttempts = attempts.add(step, action);
         log.operationLog().onStep(step, operation);
         if (isJoinRepeatedAtStart(operation)) {
-            awaitedJoins.put(operation, new RunLog.RequestedOperation(action.kind(), operation));
+            attempt.adoptBy(stepAttempts);
         }
 
         // Forcing a running removal returns the operation of the step that began it, and only that step may retry it.
@@ -180,11 +108,10 @@ final class OperationDriver implements RingObserver {
                 && operation.request(RemoveNode.class).filter(RemoveNode::force).isEmpty();
         boolean isRetried = step.retry().isPresent() && !forcesRunningRemoval;
         if (isRetried) {
-            stepsByRetriedOperation.put(operation, step);
-            retriedStepsByLabel.put(operation.toString(), step);
+            attempts.retry(attempt, stepAttempts);
         }
-        latestAttempts.put(step, () -> operation.endedAt().filter(any -> !isRetried || hasCompleted(operation)));
-        return () -> requireNonNull(latestAttempts.get(step)).endTime();
+        stepAttempts.follow(() -> operation.endedAt().filter(_ -> !isRetried || !attempt.hasFailed()));
+        return stepAttempts;
     }
 
     /** Starts the process of a node. The step ends with the outcome of the start, which a whole host does not have. */
@@ -194,6 +121,7 @@ final class OperationDriver implements RingObserver {
             return faults.start(start, step);
         }
         var operation = ring.starts().track(node.get());
+        attempts.add(operation, OperationKind.START, Origin.STEP);
         log.logOperationStart(ring.now(), OperationKind.START, operation);
         log.operationLog().onStep(step, operation);
         faults.start(start, step);
@@ -205,16 +133,13 @@ final class OperationDriver implements RingObserver {
         return operation.isAutomatic() && !ring.deployment().joinsAutomatically();
     }
 
-    private TrackedOperation begin(OperatorAction action) {
+    private Attempt begin(OperatorAction action, Origin origin) {
         preparer.prepareJoin(action);
         var operation = operator.begin(action);
+        var attempt = attempts.add(operation, action.kind(), origin);
         ring.steadyState().end();
         log.logOperationStart(ring.now(), action.kind(), operation);
-        return operation;
-    }
-
-    private static boolean hasCompleted(TrackedOperation endedOperation) {
-        return Expectation.Outcome.of(endedOperation.outcome().orElseThrow()) == Expectation.Outcome.COMPLETED;
+        return attempt;
     }
 
     @Override
@@ -229,36 +154,37 @@ final class OperationDriver implements RingObserver {
         if (!ring.deployment().joinsAutomatically()) {
             log.logAddedStep(operation.name(), operation.node(), "a node repeats an unfinished join when it starts");
         }
+        attempts.add(operation, operation.kind(), Origin.NODE);
         ring.steadyState().end();
         log.logOperationStart(now, operation.kind(), operation);
     }
 
     /** Starts an operation of a test. Its outcome is not checked before {@link #checkDeferredOutcomes}. */
     TrackedOperation startForTest(OperatorAction action) {
-        var operation = begin(action);
-        deferredOperations.add(new RunLog.RequestedOperation(action.kind(), operation));
+        var operation = begin(action, Origin.TEST).operation();
+        deferredRequests.add(new RunLog.RequestedOperation(action.kind(), operation));
         return operation;
     }
 
     /** Refuses a request of a test without a step. It fails the run unless the test has seen its outcome. */
     TrackedOperation refuseForTest(Request request, Operation.Refused refusal) {
         var operation = TrackedOperation.refused(request.kind(), request.node(), ring, refusal);
-        refusalsWithoutStep.add(operation);
-        deferredOperations.add(new RunLog.RequestedOperation(request.kind(), operation));
+        attempts.add(operation, request.kind(), Origin.TEST_WITHOUT_STEP);
+        deferredRequests.add(new RunLog.RequestedOperation(request.kind(), operation));
         return operation;
     }
 
     /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
     List<Expectation> checkDeferredOutcomes(Predicate<TrackedOperation> wasHandled) {
         var expected = new ArrayList<Expectation>();
-        for (var requested : deferredOperations) {
+        for (var requested : deferredRequests) {
             var operation = requested.operation();
+            var attempt = attempts.get(operation);
             if (wasHandled.test(operation)) {
-                handledOperations.add(requested);
-                var ending = operation.outcome().map(Expectation.Outcome::of);
-                boolean hasFailed = ending.isPresent() && ending.get() != Expectation.Outcome.COMPLETED;
-                if (hasFailed && !refusalsWithoutStep.contains(operation)) {
-                    expected.add(new OperationEnds(requested.name(), operation.node(), ending.get(), Optional.empty()));
+                attempt.accept();
+                if (attempt.hasFailed() && attempt.origin() != Origin.TEST_WITHOUT_STEP) {
+                    var ending = Expectation.Outcome.of(operation.outcome().orElseThrow());
+                    expected.add(new OperationEnds(requested.name(), operation.node(), ending, Optional.empty()));
                 }
             }
             if (operation.isDone() && !log.openOperations().contains(requested)) {
@@ -268,7 +194,7 @@ final class OperationDriver implements RingObserver {
                         operation.endedAt().orElseThrow());
             }
         }
-        deferredOperations.clear();
+        deferredRequests.clear();
         return expected;
     }
 
@@ -284,27 +210,28 @@ final class OperationDriver implements RingObserver {
      * Starts the next attempt of a step. Postpones the attempt if it would conflict with the replacement or removal of
      * a dead member, and ends the step if its goal has been reached in the meantime.
      */
-    private void maybeRetry(Step step, OperatorAction action) {
+    private void maybeRetry(StepAttempts step) {
+        var action = step.action();
         scheduleNow(followUps.takeRemovals());
         if (preparer.mustWaitForDeadMember(action)) {
             preparer.maybeAbortAttempt(action);
-            postpone(step, action);
+            postpone(step);
             return;
         }
-        var attempts = requireNonNull(failedAttempts.get(step));
-        attempts.removeEndedRepairs();
-        if (wouldAbortAnother(action, attempts.last.operation()) || !attempts.repairs.isEmpty()) {
-            postpone(step, action);
+        step.removeEndedRepairs();
+        if (wouldAbortAnother(action, step.lastFailed()) || step.awaitsRepairs()) {
+            postpone(step);
             return;
         }
-        settling.removePendingRetry(step);
+        settling.removePendingRetry(step.step());
         preparer.maybeStartStoppedNode(action.node());
-        if (!hasJoinedByItself(step) && !operator.isGoalReached(action, checker.members())) {
+        boolean hasJoinedByItself =
+                ring.deployment().joinsAutomatically() && attempts.hasJoinedByItself(step.step(), ring.operations());
+        if (!hasJoinedByItself && !operator.isGoalReached(action, checker.members())) {
             preparer.maybeResetProgress(action);
-            startExtraStep(step, "the step did not complete and has the key retry");
+            startExtraStep(step.step(), action, "the step did not complete and has the key retry");
         } else {
-            var now = Optional.of(ring.now());
-            latestAttempts.put(step, () -> now);
+            step.end(ring.now());
         }
     }
 
@@ -325,62 +252,47 @@ final class OperationDriver implements RingObserver {
     }
 
     /**
-     * Returns whether a host has completed the join by its own retries since the last attempt of the step. The
-     * operations are searched because the mode of a node does not show a completed join while the node restarts.
-     */
-    private boolean hasJoinedByItself(Step step) {
-        boolean hasJoined = false;
-        String attemptLabel = "";
-        for (var operation : ring.operations()) {
-            if (step.equals(stepsByRetriedOperation.get(operation))) {
-                attemptLabel = operation.toString();
-                hasJoined = false;
-            } else if (operation.isAutomatic() && operation.toString().equals(attemptLabel)) {
-                hasJoined |= operation.isCompleted();
-            }
-        }
-        return hasJoined && ring.deployment().joinsAutomatically();
-    }
-
-    /**
      * Skips an attempt. While the step that it waits for is between two attempts, the step keeps waiting, so that the run
      * reports the failure of that step first.
      */
-    private void postpone(Step step, OperatorAction action) {
-        boolean awaitsRetry = preparer.mustWaitForDeadMember(action)
-                && settling.hasPendingRetry(other -> RetryPreparer.targetsDeadMember((OperatorAction) other.action()));
+    private void postpone(StepAttempts step) {
+        boolean awaitsRetry = preparer.mustWaitForDeadMember(step.action())
+                && settling.hasPendingRetry(other ->
+                        other.action() instanceof OperatorAction action && RetryPreparer.targetsDeadMember(action));
         if (!awaitsRetry && limit.isReached(ring.now())) {
             giveUp(step);
         } else {
-            retryLater(step, action);
+            retryLater(step);
         }
     }
 
     /** Ends a step with the outcome of its last attempt. */
-    private void giveUp(Step step) {
-        var attempts = requireNonNull(failedAttempts.get(step));
-        var outcome = attempts.lastOutcome();
-        var requested = awaitedJoins.getOrDefault(attempts.last.operation(), attempts.last);
-        boolean isExpected = checker.isExpected(requested, Expectation.Outcome.of(outcome));
+    private void giveUp(StepAttempts step) {
+        checkLastFailure(step);
+        settling.removePendingRetry(step.step());
+        step.abandon(ring.now());
+    }
+
+    private void checkLastFailure(StepAttempts step) {
+        var outcome = step.lastFailure();
+        var judged = attempts.get(step.lastFailed()).judged();
+        boolean isExpected = checker.isExpected(judged, Expectation.Outcome.of(outcome));
         invariants.report(
                 Check.OPERATIONS_COMPLETE,
-                OperationOutcomes.check(requested, outcome, isExpected, OptionalInt.of(attempts.count), checker));
-        settling.removePendingRetry(step);
-        abandonedSteps.add(step);
-        var now = Optional.of(ring.now());
-        latestAttempts.put(step, () -> now);
+                OperationOutcomes.check(judged, outcome, isExpected, OptionalInt.of(step.failedCount()), checker));
     }
 
     /**
      * Repairs the replicas that an attempt has found corrupt, if a repair can restore them in this profile. Uses force
      * only after a repair has found too few complete replicas, and only if the scenario accepts documented losses.
      */
-    private void maybeRepairCorruptReplicas(TrackedOperation attempt, FailedAttempts attempts) {
+    private void maybeRepairCorruptReplicas(StepAttempts step) {
+        var attempt = step.lastFailed();
         var failure = attempt.outcome().flatMap(Outcome::failure).orElse(null);
         if (failure == null || !ring.settings().operations().rules().has(Improvement.SALVAGES_CORRUPT_TABLES)) {
             return;
         }
-        var lastFailure = attempts.lastOutcome().cause();
+        var lastFailure = step.lastFailure().cause();
         boolean acceptsLoss = lastFailure == Operation.Cause.NO_HEALTHY_REPLICA && checker.expectsDocumentedLoss();
         if (failure.cause() != Operation.Cause.CORRUPT_REPLICA && !acceptsLoss) {
             return;
@@ -396,9 +308,7 @@ final class OperationDriver implements RingObserver {
             var action = new OperatorAction.Requested(repair);
             var force = acceptsLoss ? " that only force repairs, and the scenario accepts documented losses" : "";
             log.logAddedStep(action.name(), node, "the retried " + attempt + " found a corrupt SSTable" + force);
-            var added = begin(action);
-            addedRepairs.add(added);
-            attempts.repairs.add(added);
+            step.awaitRepair(begin(action, Origin.ADDED_REPAIR).operation());
         }
     }
 
@@ -415,25 +325,16 @@ final class OperationDriver implements RingObserver {
         return running.length < members.size() && members.contains(node) ? repair.withHosts(running) : repair;
     }
 
-    private void retryLater(Step step, OperatorAction action) {
-        schedule.scheduleAt(ring.now().plus(step.retry().orElseThrow()), () -> maybeRetry(step, action));
+    private void retryLater(StepAttempts step) {
+        schedule.scheduleAt(ring.now().plus(step.step().retry().orElseThrow()), () -> maybeRetry(step));
     }
 
     /** Returns whether a dead member still has to be replaced or removed. */
     private boolean hasPendingDeadMember() {
-        return latestAttempts.keySet().stream()
-                .filter(step -> step.retry().isPresent() && !abandonedSteps.contains(step) && !hasReturnedAfter(step))
-                .map(step -> (OperatorAction) step.action())
+        return attempts.pursuedSteps()
+                .map(StepAttempts::action)
                 .filter(action -> RetryPreparer.targetsDeadMember(action) && !isCompletedReplacement(action))
                 .anyMatch(action -> !operator.isGoalReached(action, checker.members()));
-    }
-
-    /** Returns whether a step has ended, and another has begun to join its node again. */
-    private boolean hasReturnedAfter(Step step) {
-        return requireNonNull(latestAttempts.get(step)).isFinished()
-                && latestAttempts.keySet().stream()
-                        .anyMatch(other -> other.action() instanceof OperatorAction.Rejoin rejoin
-                                && ((OperatorAction) step.action()).takesOut(rejoin.node()));
     }
 
     /**
@@ -455,28 +356,28 @@ final class OperationDriver implements RingObserver {
     /** Schedules the steps for the current instant, except operations that were given up. Returns whether there were any. */
     private boolean scheduleNow(List<FollowUps.Added> followUpSteps) {
         var steps = followUpSteps.stream()
-                .filter(added -> abandonedSteps.stream()
-                        .noneMatch(step -> step.action().equals(added.step().action())))
+                .filter(added -> !attempts.isAbandoned(added.action()))
                 .toList();
-        steps.forEach(added -> schedule.scheduleAt(ring.now(), () -> startExtraStep(added.step(), added.reason())));
+        steps.forEach(added ->
+                schedule.scheduleAt(ring.now(), () -> startExtraStep(added.step(), added.action(), added.reason())));
         return !steps.isEmpty();
     }
 
     /** Starts an operation that is not in the timeline. */
-    private void startExtraStep(Step step, String reason) {
-        var action = (OperatorAction) step.action();
+    private void startExtraStep(Step step, OperatorAction action, String reason) {
         log.logAddedStep(action.name(), action.node(), reason);
         start(step, action);
     }
 
-    private void maybeScheduleRepairsAfter(TrackedOperation operation) {
-        var step = stepsByRetriedOperation.get(operation);
-        if (step == null && isJoinRepeatedAtStart(operation)) {
-            step = retriedStepsByLabel.get(operation.toString());
+    private void maybeScheduleRepairsAfter(Attempt attempt) {
+        var operation = attempt.operation();
+        var step = attempt.retryingStep();
+        if (step.isEmpty() && isJoinRepeatedAtStart(operation)) {
+            step = attempts.findRetriedStepLike(operation);
         }
-        if (step != null) {
-            scheduleNow(followUps.onOperationEnded(
-                    operation, step, faults.isFaultFreeFor(ring.now().minus(operation.startedAt()))));
+        if (step.isPresent()) {
+            boolean wasFaultFree = faults.isFaultFreeFor(ring.now().minus(operation.startedAt()));
+            scheduleNow(followUps.onOperationEnded(operation, step.get().step(), wasFaultFree));
         }
     }
 
@@ -488,7 +389,7 @@ final class OperationDriver implements RingObserver {
     }
 
     private void onEnded(RunLog.RequestedOperation requested, Outcome outcome) {
-        var operation = requested.operation();
+        var attempt = attempts.get(requested.operation());
         log.sessions()
                 .failSessionsOfStoppedNodes(
                         ring.now(),
@@ -496,23 +397,20 @@ final class OperationDriver implements RingObserver {
                         node -> ring.node(node).isRunning());
         ring.steadyState().end();
         log.logOperationEnd(ring.now(), requested, outcome);
-        maybeScheduleRepairsAfter(operation);
-        limit.onEnded(operation);
+        maybeScheduleRepairsAfter(attempt);
+        limit.onEnded(attempt.operation());
 
-        if (needsRetry(requested, outcome)) {
-            retryOrGiveUp(requested, outcome);
-        } else if (!deferredOperations.contains(requested)) {
-            checkOutcome(awaitedJoins.getOrDefault(operation, requested), outcome, ring.now());
+        if (attempt.needsRetry()) {
+            retryOrGiveUp(attempt.retryingStep().orElseThrow(), requested, outcome);
+        } else if (!deferredRequests.contains(requested)) {
+            checkOutcome(attempt.judged(), outcome, ring.now());
         }
     }
 
-    private void retryOrGiveUp(RunLog.RequestedOperation requested, Outcome outcome) {
+    private void retryOrGiveUp(StepAttempts step, RunLog.RequestedOperation requested, Outcome outcome) {
         var operation = requested.operation();
-        var step = requireNonNull(stepsByRetriedOperation.get(operation));
-        var attempts = failedAttempts.computeIfAbsent(step, any -> new FailedAttempts(requested));
-        attempts.count++;
-        attempts.last = requested;
-        var action = (OperatorAction) step.action();
+        var action = step.action();
+        step.onFailed(operation);
         if (action instanceof OperatorAction.Replace replace && limit.isFutile(replace, outcome)) {
             if (replace.isSameNode() || !checker.expectsDocumentedLoss()) {
                 giveUp(step);
@@ -524,40 +422,15 @@ final class OperationDriver implements RingObserver {
             giveUp(step);
             return;
         }
-        settling.addPendingRetry(step, requested.name() + " " + operation.node() + ": " + outcome.reason());
+        settling.addPendingRetry(step.step(), requested.name() + " " + operation.node() + ": " + outcome.reason());
         preparer.maybeAbortAttempt(action);
-        maybeRepairCorruptReplicas(operation, attempts);
-        retryLater(step, action);
+        maybeRepairCorruptReplicas(step);
+        retryLater(step);
     }
 
-    private boolean wasGivenUpAfter(TrackedOperation attempt) {
-        return abandonedSteps.stream()
-                .anyMatch(step -> requireNonNull(failedAttempts.get(step))
-                        .last
-                        .operation()
-                        .equals(attempt));
-    }
-
-    private boolean needsRetry(RunLog.RequestedOperation requested, Outcome outcome) {
-        return stepsByRetriedOperation.containsKey(requested.operation())
-                && Expectation.Outcome.of(outcome) != Expectation.Outcome.COMPLETED;
-    }
-
-    /**
-     * Returns whether the outcome is acceptable: the operation is retried, or the scenario expects the outcome. A
-     * start may have any outcome, because a node that stays out of the ring has changed nothing.
-     */
+    /** Returns whether the outcome is acceptable: the attempt is excused, or the scenario expects the outcome. */
     boolean isExpected(RunLog.RequestedOperation requested, Expectation.Outcome outcome) {
-        var operation = requested.operation();
-        boolean willBeRetried =
-                operation.outcome().filter(end -> needsRetry(requested, end)).isPresent()
-                        && !wasGivenUpAfter(operation);
-        boolean isOutsideTimeline =
-                (operation.isAutomatic() && !awaitedJoins.containsKey(operation)) || addedRepairs.contains(operation);
-        return willBeRetried
-                || operation.isStart()
-                || isOutsideTimeline
-                || handledOperations.contains(requested)
-                || checker.isExpected(awaitedJoins.getOrDefault(operation, requested), outcome);
+        var attempt = attempts.get(requested.operation());
+        return attempt.isExcused() || checker.isExpected(attempt.judged(), outcome);
     }
 }
