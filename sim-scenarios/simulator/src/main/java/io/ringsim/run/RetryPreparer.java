@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stops and restarts the nodes of failed operations as an operator would, so that the {@link OperationDriver} can retry
+ * Stops and restarts the nodes of failed operations as an operator would, so that {@link Retries} can repeat
  * the operations.
  *
  * <p>A node that failed to join or leave blocks the replacement of a dead member, and may itself need that member's
