@@ -38,16 +38,23 @@ public final class TrackedOperation {
     private Duration endedAt = Duration.ZERO;
     private @Nullable Outcome outcome;
 
-    private TrackedOperation(RunningRing ring, OperationKind kind, NodeId node, Optional<Request> request) {
+    TrackedOperation(
+            OperationKind kind, NodeId node, Optional<Request> request, Duration startedAt, TopologyProtocol protocol) {
         this.kind = kind;
         this.node = node;
         this.request = request;
-        this.startedAt = ring.now();
-        this.protocol = ring.settings().operations().topologyProtocol();
+        this.startedAt = startedAt;
+        this.protocol = protocol;
+    }
+
+    private static TrackedOperation create(
+            RunningRing ring, OperationKind kind, NodeId node, Optional<Request> request) {
+        return new TrackedOperation(
+                kind, node, request, ring.now(), ring.settings().operations().topologyProtocol());
     }
 
     static TrackedOperation of(RunningRing ring, Request request) {
-        return new TrackedOperation(ring, request.kind(), request.node(), Optional.of(request));
+        return create(ring, request.kind(), request.node(), Optional.of(request));
     }
 
     static TrackedOperation automatic(RunningRing ring, Request request) {
@@ -65,7 +72,7 @@ public final class TrackedOperation {
     }
 
     static TrackedOperation withoutRequest(RunningRing ring, OperationKind kind, NodeId node) {
-        return new TrackedOperation(ring, kind, node, Optional.empty());
+        return create(ring, kind, node, Optional.empty());
     }
 
     /** {@return whether this is the start of a process} */

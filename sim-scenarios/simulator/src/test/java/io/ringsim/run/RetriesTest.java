@@ -10,6 +10,7 @@ import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.operation.Operation.Cause;
+import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.verdict.WarningKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +73,20 @@ class RetriesTest {
             """.formatted(fault));
 
         assertThat(result.warnings()).anyMatch(warning -> warning.kind() == WarningKind.UNMATCHED_FAULT);
+    }
+
+    @Test
+    void eachOfTwoEqualStepsIsRetriedUntilItCompletes() {
+        var result = run("""
+              - { at: 1s, fault: crash, node: n1, restart_after: 20s }
+              - { at: 5s, do: compact, node: n1, retry: 30s }
+              - { at: 5s, do: compact, node: n1, retry: 30s }
+            """, SIZE_ONLY);
+
+        assertPasses(result);
+        assertThat(result.operations())
+                .map(RunResult.OperationRun::outcome)
+                .containsExactly(Outcome.REFUSED, Outcome.REFUSED, Outcome.COMPLETED, Outcome.COMPLETED);
     }
 
     @Test
