@@ -3,6 +3,8 @@ package io.ringsim.plan;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.OperationFacts;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
@@ -78,6 +80,11 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
      * present state}.
      */
     public static Change operation(Scenario base, OperatorAction action) {
+        if (action instanceof OperatorAction.Requested force
+                && force.isForcedRemoval()
+                && base.model().tuning().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
+            return forcedRemoval(base, force);
+        }
         var existingStep = base.findStep(action.name(), action.node());
         if (existingStep.isPresent() && !existingStep.get().start().equals(BEGINNING)) {
             var steps = new ArrayList<>(base.timeline());
@@ -91,6 +98,15 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
         Duration start = existingStep.isPresent() ? PAUSE : PAUSE.plusSeconds(10);
         steps.add(new Step(new Step.At(start), action));
         return new Change(action.name(), Kind.OPERATION, withOnlySteps(base, steps), steps.size() - 1);
+    }
+
+    /** Returns a removal that is forced before it streams. Cassandra can only force a removal that is running. */
+    private static Change forcedRemoval(Scenario base, OperatorAction.Requested force) {
+        var removal = operation(base, new OperatorAction.Requested(new RemoveNode(force.node()), force.by()));
+        var steps = new ArrayList<>(removal.scenario.timeline());
+        var start = new Step.With(Step.PREVIOUS, Duration.ofSeconds(1), Optional.empty());
+        steps.add(removal.firstStepIndex + 1, new Step(start, force));
+        return removal.withScenario(removal.scenario.withTimeline(steps));
     }
 
     /** Returns a change whose actions run one after another, once the operations in progress have ended. */

@@ -324,6 +324,18 @@ class SimulatedPlansTest {
                 .containsSubsequence("will lack data", "nodetool removenode HOST_ID", "nodetool removenode force");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"4.1", "ringsim"})
+    void theOptionForcePlansAForcedRemoval(String profile) {
+        var scenario = RING.formatted(profile) + "timeline: [{ at: 0s, fault: crash, node: n3 }]";
+
+        var forced = plan(scenario, "remove --ring - --node n3 --force");
+        var unforced = plan(scenario, "remove --ring - --node n3");
+
+        assertThat(forced.out()).containsSubsequence("nodetool removenode HOST_ID", "nodetool removenode force");
+        assertThat(unforced.out()).contains("nodetool removenode HOST_ID").doesNotContain("removenode force");
+    }
+
     @Test
     void aPlanIsPrintedEvenIfItsReportCannotBeWritten() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
