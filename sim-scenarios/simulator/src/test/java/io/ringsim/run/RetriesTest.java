@@ -81,7 +81,7 @@ class RetriesTest {
               - { at: 1s, fault: crash, node: n1, restart_after: 20s }
               - { at: 5s, do: compact, node: n1, retry: 30s }
               - { at: 5s, do: compact, node: n1, retry: 30s }
-            """, SIZE_ONLY);
+            """);
 
         assertPasses(result);
         assertThat(result.operations())
