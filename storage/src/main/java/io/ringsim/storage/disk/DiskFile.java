@@ -38,10 +38,15 @@ public interface DiskFile extends Closeable {
     }
 
     /**
-     * Returns a region of an immutable file for reading. The region is memory-mapped where that is faster, and copied
-     * otherwise.
+     * Reads from an immutable file like {@link #readFully}, but copies from a memory map if the disk supports mapping. The
+     * file then stays mapped until it is closed. A device error in the map leaves the end of the buffer unchanged, and
+     * surfaces as an {@link InternalError}, possibly after this method has returned.
+     *
+     * @param into a buffer with an accessible array
      */
-    ByteBuffer view(long position, int length) throws IOException;
+    default void readMapped(ByteBuffer into, long position) throws IOException {
+        readFully(into, position);
+    }
 
     /**
      * Transfers up to {@code count} bytes to a channel, zero-copy if the disk supports it. Returns the number of bytes

@@ -140,11 +140,6 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
-        public ByteBuffer view(long position, int length) throws IOException {
-            return callLocked(() -> file.view(position, length));
-        }
-
-        @Override
         public void write(ByteBuffer from, long position) throws IOException {
             synchronized (disk) {
                 file.write(from, position);

@@ -179,7 +179,7 @@ public final class RealDisk implements Disk {
         return resolve(path).toRealPath();
     }
 
-    /** Disables memory mapping on Windows, which cannot delete a mapped file until the map is garbage collected. */
+    /** Disables memory mapping on Windows, which cannot delete a file while it is mapped. */
     private RealFile wrap(String path, FileChannel channel) {
         return new RealFile(root, path, channel, !PlatformFiles.isWindows(root));
     }
@@ -247,13 +247,10 @@ public final class RealDisk implements Disk {
         }
     }
 
-    /** {@inheritDoc} May request a garbage collection, to free the space that memory maps of closed files still hold. */
     @Override
     public long freeBytes() throws IOException {
         try {
-            long free = Files.getFileStore(root).getUsableSpace();
-            RealFile.unmapClosedFilesAbove(free);
-            return free;
+            return Files.getFileStore(root).getUsableSpace();
         } catch (IOException cause) {
             throw translateFailure(root.toString(), cause);
         }

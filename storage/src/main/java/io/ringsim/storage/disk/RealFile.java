@@ -1,44 +1,48 @@
 package io.ringsim.storage.disk;
 
-import java.io.EOFException;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An open file of a {@link RealDisk}. Views are slices of lazily created memory maps of up to 1 GiB each. They remain
- * readable after the file is closed or deleted, and hold its disk space until they are garbage collected. A device
- * error in a mapped region surfaces as an {@link InternalError}. Without memory mapping, views are copies.
+ * An open file of a {@link RealDisk}. The first {@link #readMapped} maps it in a shared {@link Arena}, and {@link #close}
+ * unmaps it. That takes a handshake with every thread of the JVM, so only files with many reads are mapped.
+ *
+ * <p>No part of the mapping leaves this class. The JVM stops a copy from a closed arena with an exception, but it cannot
+ * stop native code such as LZ4. A checksum or a channel that used the mapping would also keep the arena from closing.
  */
 final class RealFile implements DiskFile {
-    private static final int WINDOW_BYTES = 1 << 30;
-
     /**
      * The limit for one write call. The JDK copies a heap buffer into a direct buffer of the same size, and caches that
      * direct buffer for the thread.
      */
     private static final int MAX_WRITE_BYTES = 1 << 20;
 
-    /** The mapped bytes of the files that this process has closed since it last requested a garbage collection. */
-    private static final AtomicLong CLOSED_MAPPED_BYTES = new AtomicLong();
+    /** Unmaps the files that are never closed, such as the inputs of a compaction that was queued when its store stopped. */
+    private static final Cleaner CLEANER = Cleaner.create();
 
     private final Path root;
     private final String path;
     private final FileChannel channel;
-    private final boolean mayMap;
-    private volatile List<MappedByteBuffer> windows = List.of();
+
+    /** Null before the first mapped read, and of size 0 if the file cannot be mapped. */
+    private volatile @Nullable MemorySegment mapping;
+
+    private Cleaner.Cleanable unmapping = () -> {};
 
     RealFile(Path root, String path, FileChannel channel, boolean mayMap) {
         this.root = root;
-        this.mayMap = mayMap;
         this.path = path;
         this.channel = channel;
+        this.mapping = mayMap ? null : MemorySegment.NULL;
     }
 
     @Override
@@ -65,53 +69,40 @@ final class RealFile implements DiskFile {
     }
 
     @Override
-    public ByteBuffer view(long position, int length) throws IOException {
-        int index = (int) (position / WINDOW_BYTES);
-        int offsetInWindow = (int) (position % WINDOW_BYTES);
-        boolean spansTwoWindows = offsetInWindow + (long) length > WINDOW_BYTES;
-        if (!mayMap || spansTwoWindows) {
-            return copy(position, length);
+    public void readMapped(ByteBuffer into, long position) throws IOException {
+        var mapped = mapping;
+        if (mapped == null) {
+            mapped = map();
         }
-        var mapped = windows;
-        if (!isMappedUpTo(mapped, index, offsetInWindow + length)) {
-            try {
-                mapped = mapWholeFile();
-            } catch (UnsupportedOperationException cannotMap) {
-                return copy(position, length);
-            }
+        int length = into.remaining();
+        if (position + length > mapped.byteSize()) {
+            readFully(into, position);
+            return;
         }
-        if (!isMappedUpTo(mapped, index, offsetInWindow + length)) {
-            throw new EOFException(
-                    path + " ends at offset " + size() + ", but the read extends to offset " + (position + length));
-        }
-        return mapped.get(index).slice(offsetInWindow, length);
-    }
-
-    private static boolean isMappedUpTo(List<MappedByteBuffer> windows, int index, int endInWindow) {
-        return index < windows.size() && endInWindow <= windows.get(index).capacity();
-    }
-
-    private ByteBuffer copy(long position, int length) throws IOException {
-        var copy = ByteBuffer.allocate(length);
-        readFully(copy, position);
-        return copy.flip().asReadOnlyBuffer();
-    }
-
-    private synchronized List<MappedByteBuffer> mapWholeFile() throws IOException {
-        var mapped = new ArrayList<MappedByteBuffer>();
         try {
-            long size = channel.size();
-            for (long from = 0; from < size; from += WINDOW_BYTES) {
-                int index = mapped.size();
-                int length = (int) Math.min(WINDOW_BYTES, size - from);
-                boolean isMapped = index < windows.size() && windows.get(index).capacity() == length;
-                mapped.add(isMapped ? windows.get(index) : channel.map(FileChannel.MapMode.READ_ONLY, from, length));
-            }
-        } catch (IOException cause) {
-            throw RealDisk.translateFailure(path, cause);
+            int offset = into.arrayOffset() + into.position();
+            MemorySegment.copy(mapped, ValueLayout.JAVA_BYTE, position, into.array(), offset, length);
+            into.position(into.limit());
+        } catch (IllegalStateException unmapped) {
+            throw new IOException(path + ": the file is closed", unmapped);
+        } finally {
+            Reference.reachabilityFence(this);
         }
-        windows = List.copyOf(mapped);
-        return windows;
+    }
+
+    private synchronized MemorySegment map() throws IOException {
+        if (mapping == null) {
+            var arena = Arena.ofShared();
+            try {
+                mapping = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
+                unmapping = CLEANER.register(this, arena::close);
+            } catch (UnsupportedOperationException _) {
+                mapping = MemorySegment.NULL;
+            } catch (IOException cause) {
+                throw RealDisk.translateFailure(path, cause);
+            }
+        }
+        return mapping;
     }
 
     @Override
@@ -145,23 +136,12 @@ final class RealFile implements DiskFile {
     }
 
     @Override
-    public void close() throws IOException {
-        windows.forEach(window -> CLOSED_MAPPED_BYTES.addAndGet(window.capacity()));
-        windows = List.of();
+    public synchronized void close() throws IOException {
+        unmapping.clean();
         try {
             channel.close();
         } catch (IOException cause) {
             throw RealDisk.translateFailure(path, cause);
-        }
-    }
-
-    /**
-     * Requests a garbage collection if the maps of closed files may hold more disk space than is free. Nothing else unmaps a
-     * file safely. Cassandra 0.6 does the same in {@code Table.getDataFileLocation}.
-     */
-    static void unmapClosedFilesAbove(long freeBytes) {
-        if (CLOSED_MAPPED_BYTES.getAndUpdate(bytes -> bytes > freeBytes ? 0 : bytes) > freeBytes) {
-            System.gc();
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.ringsim.storage.disk;
 
 import io.ringsim.runtime.disk.FileContents;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
@@ -46,21 +45,6 @@ final class SimulatedFile implements DiskFile {
         disk.chargeRead(length);
         contents.read(position, length, into);
         return length;
-    }
-
-    @Override
-    public ByteBuffer view(long position, int length) throws IOException {
-        checkOpen();
-        disk.beginOperation(path);
-        disk.endOperation(path);
-        if (position + length > contents.size()) {
-            throw new EOFException(path + " ends at offset " + contents.size() + ", but the read extends to offset "
-                    + (position + length));
-        }
-        disk.chargeRead(length);
-        var copy = ByteBuffer.allocate(length);
-        contents.read(position, length, copy);
-        return copy.flip().asReadOnlyBuffer();
     }
 
     @Override

@@ -5,37 +5,28 @@ import io.ringsim.storage.disk.HeapLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
- * Random access to an immutable file. The whole file is memory-mapped if the disk supports mapping. Otherwise each
- * region is read into the reader's buffer.
+ * Random access to an immutable file. Each region is copied into the reader's buffer, from a memory map if the disk
+ * supports mapping, so it stays readable after the file is closed.
  */
 final class FileView implements Closeable {
-    private static final int SEGMENT_POWER = 30;
-    private static final long SEGMENT_BYTES = 1L << SEGMENT_POWER;
-
     private final DiskFile file;
     private final long size;
-    /** The mapped 1 GiB segments of the file; empty if the disk does not map files. */
-    private final ByteBuffer[] segments;
 
-    private FileView(DiskFile file, long size, ByteBuffer[] segments) {
+    private FileView(DiskFile file, long size) {
         this.file = file;
         this.size = size;
-        this.segments = segments;
     }
 
     /** Returns a view that owns the file, and closes it when the view is closed. */
     static FileView of(DiskFile file) throws IOException {
         long size = file.size();
-        if (size == 0 || !file.view(0, 1).isDirect()) {
-            return new FileView(file, size, new ByteBuffer[0]);
+        if (size > 0) {
+            file.readFully(ByteBuffer.allocate(1), 0); // An unreadable file fails now, and not in a query.
         }
-        var segments = new ByteBuffer[(int) ((size + SEGMENT_BYTES - 1) >>> SEGMENT_POWER)];
-        for (int i = 0; i < segments.length; i++) {
-            segments[i] = file.view(i * SEGMENT_BYTES, (int) Math.min(size - i * SEGMENT_BYTES, SEGMENT_BYTES));
-        }
-        return new FileView(file, size, segments);
+        return new FileView(file, size);
     }
 
     DiskFile file() {
@@ -56,13 +47,13 @@ final class FileView implements Closeable {
         if (!isInFile) {
             throw Header.corrupt(path(), size, "the file ends before offset " + (offset + length));
         }
-        HeapLimit.check(path(), length); // callers copy a mapped region too
-        int offsetInSegment = (int) (offset & (SEGMENT_BYTES - 1));
-        if (segments.length > 0 && offsetInSegment <= SEGMENT_BYTES - length) {
-            return segments[(int) (offset >>> SEGMENT_POWER)].slice(offsetInSegment, length);
-        }
+        HeapLimit.check(path(), length);
         var copy = buffers.storedBuffer(length);
-        file.readFully(copy, offset);
+        // A device error cuts the copy short, and the JVM reports it later. The buffer's previous region must not pass
+        // as
+        // this one meanwhile, so its checksum is erased.
+        Arrays.fill(copy.array(), Math.max(0, length - Integer.BYTES), length, (byte) 0);
+        file.readMapped(copy, offset);
         return copy.flip();
     }
 

@@ -95,13 +95,11 @@ final class ReadBuffers {
         return cachedFile == file && cachedIndex == index ? cachedChunk : null;
     }
 
-    /** Caches a chunk, unless it is memory-mapped: caching would then keep the mapping alive. */
+    /** Caches a chunk, and returns it. */
     ByteBuffer cache(long file, int index, ByteBuffer buffer) {
-        if (!buffer.isDirect()) {
-            cachedFile = file;
-            cachedIndex = index;
-            cachedChunk = buffer;
-        }
+        cachedFile = file;
+        cachedIndex = index;
+        cachedChunk = buffer;
         return buffer;
     }
 }

@@ -8,7 +8,6 @@ import com.google.common.jimfs.Jimfs;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ReadOnlyBufferException;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -123,36 +122,51 @@ class DiskContractTest {
                 assertThatThrownBy(() -> file.readFully(ByteBuffer.allocate(2), 2))
                         .isInstanceOf(EOFException.class)
                         .hasMessageContaining("short ends at offset 3");
-                assertThatThrownBy(() -> file.view(2, 2))
+                assertThatThrownBy(() -> readMapped(file, 2, 2))
                         .isInstanceOf(EOFException.class)
                         .hasMessageContaining("short ends at offset 3");
             }
         }
 
         @Test
-        void viewsAPartOfAFileThatNobodyCanChange() throws IOException {
+        void aMappedReadFillsTheRestOfTheBufferWhichOutlivesTheFile() throws IOException {
             var disk = disk();
-            try (var file = disk.create("data")) {
-                file.write(bytes("0123456789"), 0);
-            }
+            write(disk, "data", "0123456789");
+            var buffer = bytes("abcdefg").slice(1, 5).position(1);
 
             try (var file = disk.openRead("data")) {
-                var view = file.view(3, 4);
+                file.readMapped(buffer, 3);
+            }
 
-                assertThat(text(view)).isEqualTo("3456");
-                assertThatThrownBy(() -> view.put(0, (byte) 1)).isInstanceOf(ReadOnlyBufferException.class);
+            assertThat(text(buffer.flip())).isEqualTo("b3456");
+        }
+
+        @Test
+        void aMappedReadOfAClosedFileFails() throws IOException {
+            var disk = disk();
+            write(disk, "data", "01");
+            var mapped = disk.openRead("data");
+            var unread = disk.openRead("data");
+            readMapped(mapped, 0, 2);
+
+            for (var file : List.of(mapped, unread)) {
+                file.close();
+                file.close();
+
+                assertThatThrownBy(() -> readMapped(file, 0, 2))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageStartingWith("data: ");
             }
         }
 
         @Test
-        void viewsWhatWasAddedSinceTheLastView() throws IOException {
+        void aMappedReadSeesWhatWasAddedSinceTheFirst() throws IOException {
             try (var file = disk().create("data")) {
                 file.write(bytes("01"), 0);
-                var first = file.view(0, 2);
+                assertThat(readMapped(file, 0, 2)).isEqualTo("01");
                 file.write(bytes("23"), 2);
 
-                assertThat(text(file.view(0, 4))).isEqualTo("0123");
-                assertThat(text(first)).isEqualTo("01");
+                assertThat(readMapped(file, 0, 4)).isEqualTo("0123");
             }
         }
 
@@ -328,6 +342,12 @@ class DiskContractTest {
         private static String read(DiskFile file, long position, int length) throws IOException {
             var buffer = ByteBuffer.allocate(length);
             file.readFully(buffer, position);
+            return text(buffer.flip());
+        }
+
+        private static String readMapped(DiskFile file, long position, int length) throws IOException {
+            var buffer = ByteBuffer.allocate(length);
+            file.readMapped(buffer, position);
             return text(buffer.flip());
         }
 

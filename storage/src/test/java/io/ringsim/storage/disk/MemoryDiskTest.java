@@ -24,7 +24,9 @@ class MemoryDiskTest {
 
         assertThat(after.list("")).containsExactly("kept");
         assertThat(after.openRead("kept").size()).isEqualTo(2);
-        assertThat(after.openRead("kept").view(0, 2)).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2}));
+        var content = ByteBuffer.allocate(2);
+        after.openRead("kept").readFully(content, 0);
+        assertThat(content.array()).containsExactly(1, 2);
         assertThatThrownBy(() -> file.force(true)).isInstanceOf(PowerLostException.class);
     }
 

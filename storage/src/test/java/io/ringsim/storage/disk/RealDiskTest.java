@@ -79,16 +79,15 @@ class RealDiskTest {
     }
 
     @Test
-    void viewsAcrossTheGibibyteBoundary() throws IOException {
-        long boundary = 1L << 30;
+    void mapsAFileThatIsLargerThanAByteBuffer() throws IOException {
+        long boundary = 1L << 31;
         try (var file = RealDisk.at(directory).create("sparse")) {
             file.write(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), boundary - 2);
+            var buffer = ByteBuffer.allocate(4);
 
-            var view = file.view(boundary - 2, 4);
-            assertThat(new byte[] {view.get(0), view.get(1), view.get(2), view.get(3)})
-                    .containsExactly(1, 2, 3, 4);
-            assertThat(file.view(boundary + 1, 1).get(0)).isEqualTo((byte) 4);
-            assertThat(file.view(boundary - 1, 1).get(0)).isEqualTo((byte) 2);
+            file.readMapped(buffer, boundary - 2);
+
+            assertThat(buffer.array()).containsExactly(1, 2, 3, 4);
         }
     }
 

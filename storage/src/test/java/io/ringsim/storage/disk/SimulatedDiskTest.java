@@ -33,12 +33,12 @@ class SimulatedDiskTest {
         try (var file = original.open("file")) {
             file.write(ByteBuffer.wrap(new byte[] {1}), 5);
             file.write(ByteBuffer.wrap(new byte[] {1}), length - 1);
-            assertThat(file.view(5, 1).get()).isEqualTo((byte) 1);
+            assertThat(read(file, 5, 1).get()).isEqualTo((byte) 1);
         }
         original.flip("file", 5_000, 0);
 
         try (var file = twin.openRead("file")) {
-            assertThat(file.view(0, length)).isEqualTo(ByteBuffer.allocate(length));
+            assertThat(read(file, 0, length)).isEqualTo(ByteBuffer.allocate(length));
         }
     }
 
@@ -51,7 +51,7 @@ class SimulatedDiskTest {
                 if (method.isDefault()) {
                     return InvocationHandler.invokeDefault(proxy, method, args);
                 }
-                ((ByteBuffer) args[0]).put(file.view((long) args[1], 1));
+                ((ByteBuffer) args[0]).put(read(file, (long) args[1], 1));
                 return 1;
             };
             var slowFile = (DiskFile) Proxy.newProxyInstance(
@@ -334,5 +334,11 @@ class SimulatedDiskTest {
             }
             return bytes;
         }
+    }
+
+    private static ByteBuffer read(DiskFile file, long position, int length) throws IOException {
+        var buffer = ByteBuffer.allocate(length);
+        file.readFully(buffer, position);
+        return buffer.flip();
     }
 }

@@ -129,8 +129,8 @@ final class WatchedDisk implements Disk {
         }
 
         @Override
-        public ByteBuffer view(long position, int length) throws IOException {
-            return file.view(position, length);
+        public void readMapped(ByteBuffer into, long position) throws IOException {
+            file.readMapped(into, position);
         }
 
         @Override
