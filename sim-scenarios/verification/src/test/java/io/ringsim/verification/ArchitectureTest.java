@@ -84,6 +84,21 @@ class ArchitectureTest {
         assertThat(parsers).containsExactly("HoconFile");
     }
 
+    /** A collection pauses the whole application that embeds a ring. The command and the benchmarks own their JVMs. */
+    @Test
+    void noLibraryCodeRequestsAGarbageCollection() {
+        var callers = new TreeSet<String>();
+        for (var type : OURS.that(JavaClass.Predicates.resideOutsideOfPackage("io.ringsim.bench.."))) {
+            for (var access : type.getAccessesFromSelf()) {
+                if (access.getTargetOwner().getPackageName().startsWith("java.lang")
+                        && access.getName().equals("gc")) {
+                    callers.add(type.getName());
+                }
+            }
+        }
+        assertThat(callers).containsExactly("io.ringsim.cli.HeapGuard");
+    }
+
     @Test
     void onlyTheWiringKnowsMoreThanOneSubsystem() {
         var knowing = new TreeSet<String>();
