@@ -29,6 +29,7 @@ import io.ringsim.storage.table.RangeScan;
 import io.ringsim.storage.table.Selection;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -37,10 +38,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MappedSSTablesTest {
     private static final TableId TABLE = new TableId("shop", "orders");
     private static final TokenRange ALL = new TokenRange(Partitioner.MURMUR3.minimum(), Partitioner.MURMUR3.minimum());
-    private static final int COMPACTIONS = 20;
+    private static final int COMPACTIONS = 4;
     private static final int PIECE_BYTES = 8 << 10;
 
     /** The table's content in token order. Two rows are so large that their cells are read lazily. */
@@ -80,15 +78,15 @@ class MappedSSTablesTest {
             var table = opened.engine().table(TABLE);
             var readBefore = readAll(table);
 
+            // One at a time, or the references of one reader would protect the others.
+            compactDuring(table, () -> assertThat(readAll(table)).isEqualTo(PARTITIONS));
             compactDuring(
                     table,
-                    List.of(
-                            () -> assertThat(readAll(table)).isEqualTo(PARTITIONS),
-                            () -> assertThat(table.scan(RangeScan.of(ALL, PARTITIONS.size())))
-                                    .isEqualTo(PARTITIONS),
-                            () -> stream(table, /* isEntire= */ false),
-                            () -> stream(table, /* isEntire= */ true),
-                            () -> readAfterRelease(table)));
+                    () -> assertThat(table.scan(RangeScan.of(ALL, PARTITIONS.size())))
+                            .isEqualTo(PARTITIONS));
+            compactDuring(table, () -> stream(table, /* isEntire= */ false));
+            compactDuring(table, () -> stream(table, /* isEntire= */ true));
+            compactDuring(table, () -> readAfterRelease(table));
 
             assertThat(readBefore).isEqualTo(PARTITIONS);
             assertThat(dataFiles()).hasSize(1);
@@ -137,14 +135,14 @@ class MappedSSTablesTest {
     void aFaultInTheMapFailsTheReadInsteadOfRepeatingThePreviousChunk() throws IOException {
         try (var opened = open(Compression.NONE)) {
             var table = opened.engine().table(TABLE);
-            read(table, PARTITIONS.getFirst().key());
+            var scanner = table.liveSSTables().getFirst().scan(List.of());
+            scanner.next();
             try (var file = FileChannel.open(dataFiles().getFirst(), StandardOpenOption.WRITE)) {
                 file.truncate(0);
             }
 
-            assertThatThrownBy(() ->
-                            read(table, PARTITIONS.get(PARTITIONS.size() / 2).key()))
-                    .isInstanceOf(IOException.class)
+            assertThatThrownBy(() -> scanner.forEachRemaining(Partition::of))
+                    .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("I/O error while reading a memory-mapped file");
         }
     }
@@ -174,33 +172,19 @@ class MappedSSTablesTest {
         return Partition.of(Key.of(Partitioner.MURMUR3, Bytes.utf8("k" + number)), row);
     }
 
-    /** Repeats each reader on its own thread, while compactions replace the table's SSTable again and again. */
-    private static void compactDuring(TableStore table, List<Reader> readers) throws Exception {
-        var isDone = new AtomicBoolean();
-        try (var pool = Executors.newCachedThreadPool()) {
-            var running = readers.stream()
-                    .map(reader -> pool.submit(repeated(reader, isDone)))
-                    .toList();
-            try {
-                for (int i = 0; i < COMPACTIONS && running.stream().noneMatch(Future::isDone); i++) {
+    /** Repeats a reader until another thread has replaced the table's SSTable several times. */
+    private static void compactDuring(TableStore table, Reader reader) throws Exception {
+        try (var pool = Executors.newSingleThreadExecutor()) {
+            var compactions = pool.submit(() -> {
+                for (int i = 0; i < COMPACTIONS; i++) {
                     RealWorldEngine.<Long>await(table::compactAll);
                 }
-            } finally {
-                isDone.set(true);
-            }
-            for (var reader : running) {
-                reader.get();
-            }
-        }
-    }
-
-    private static Callable<Boolean> repeated(Reader reader, AtomicBoolean isDone) {
-        return () -> {
+            });
             do {
                 reader.read();
-            } while (!isDone.get());
-            return true;
-        };
+            } while (!compactions.isDone());
+            compactions.get();
+        }
     }
 
     private static Partition read(TableStore table, Key key) throws IOException {
