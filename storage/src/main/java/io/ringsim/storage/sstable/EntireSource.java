@@ -3,6 +3,7 @@ package io.ringsim.storage.sstable;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 
 /** The byte stream of an entire SSTable, in {@link EntireFormat}. */
 final class EntireSource implements ContentSource {
@@ -10,26 +11,22 @@ final class EntireSource implements ContentSource {
     private final String directory;
     private final SSTableId id;
     private final Statistics statistics;
+    private final BooleanSupplier isReleased;
     private final ByteBuffer manifest;
     private final long length;
 
-    private EntireSource(
-            Disk disk, String directory, SSTableId id, Statistics statistics, ByteBuffer manifest, long length) {
+    /** @param isReleased whether the SSTable's last reference is gone, so that its files may be deleted */
+    EntireSource(Disk disk, String directory, SSTableId id, Statistics statistics, BooleanSupplier isReleased) {
         this.disk = disk;
         this.directory = directory;
         this.id = id;
         this.statistics = statistics;
-        this.manifest = manifest;
-        this.length = length;
-    }
-
-    static EntireSource of(Disk disk, String directory, SSTableId id, Statistics statistics) {
-        var manifest = EntireFormat.write(statistics);
-        long length = manifest.remaining();
-        for (var part : statistics.components().values()) {
-            length += part.size();
-        }
-        return new EntireSource(disk, directory, id, statistics, manifest, length);
+        this.isReleased = isReleased;
+        this.manifest = EntireFormat.write(statistics);
+        this.length = manifest.remaining()
+                + statistics.components().values().stream()
+                        .mapToLong(Statistics.Part::size)
+                        .sum();
     }
 
     @Override
@@ -52,7 +49,9 @@ final class EntireSource implements ContentSource {
     private void forwardComponent(Component component, long size, ByteRangeFilter filter) throws IOException {
         var path = SSTableFiles.path(directory, id, component);
         if (!disk.exists(path)) {
-            throw Header.corrupt(path, 0, "the file is missing");
+            throw isReleased.getAsBoolean()
+                    ? new IOException(path + " was deleted after its stream had ended")
+                    : Header.corrupt(path, 0, "the file is missing");
         }
         try (var file = disk.openRead(path)) {
             if (file.size() != size) {

@@ -262,7 +262,7 @@ public final class SSTableReader {
 
     /** Returns the byte stream that transfers the entire SSTable, component by component. */
     public ContentSource entireSource() throws IOException {
-        return EntireSource.of(disk, directory, id, files.statistics());
+        return new EntireSource(disk, directory, id, files.statistics(), () -> references.get() == 0);
     }
 
     /** Estimates the number of partitions in a non-wrapping range from the index summary, without disk access. */

@@ -94,6 +94,20 @@ class MappedSSTablesTest {
     }
 
     @Test
+    void aCancelledStreamDoesNotReportItsDeletedSSTableAsCorrupt() throws IOException {
+        try (var opened = open(Compression.LZ4)) {
+            var table = opened.engine().table(TABLE);
+            var source = table.liveSSTables().getFirst().entireSource();
+
+            RealWorldEngine.<Long>await(table::compactAll);
+
+            assertThatThrownBy(() -> source.read(0, (int) source.length()))
+                    .isExactlyInstanceOf(IOException.class)
+                    .hasMessageEndingWith("was deleted after its stream had ended");
+        }
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void theLastReferenceUnmapsAnSSTable() throws IOException {
         try (var opened = open(Compression.LZ4)) {
