@@ -90,6 +90,7 @@ final class RealFile implements DiskFile {
         }
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // close() closes the arena, which holds nothing if the mapping fails
     private synchronized MemorySegment map() throws IOException {
         if (mapping == null) {
             var arena = Arena.ofShared();

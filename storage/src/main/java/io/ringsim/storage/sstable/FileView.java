@@ -5,7 +5,6 @@ import io.ringsim.storage.disk.HeapLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * Random access to an immutable file. Each region is copied into the reader's buffer, from a memory map if the disk
@@ -50,9 +49,10 @@ final class FileView implements Closeable {
         HeapLimit.check(path(), length);
         var copy = buffers.storedBuffer(length);
         // A device error cuts the copy short, and the JVM reports it later. The buffer's previous region must not pass
-        // as
-        // this one meanwhile, so its checksum is erased.
-        Arrays.fill(copy.array(), Math.max(0, length - Integer.BYTES), length, (byte) 0);
+        // as this one meanwhile, so its checksum is erased.
+        if (length >= Integer.BYTES) {
+            copy.putInt(length - Integer.BYTES, 0);
+        }
         file.readMapped(copy, offset);
         return copy.flip();
     }

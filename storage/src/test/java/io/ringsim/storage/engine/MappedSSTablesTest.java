@@ -143,10 +143,10 @@ class MappedSSTablesTest {
         assertThat(mappings()).isEmpty();
     }
 
-    /** A truncation causes the same signal as a device error. Uncompressed chunks all have the same length. */
+    /** A truncation causes the same signal as a device error. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aFaultInTheMapFailsTheReadInsteadOfRepeatingThePreviousChunk() throws IOException {
+    void aFaultInTheMapFailsTheRead() throws IOException {
         try (var opened = open(Compression.NONE)) {
             var table = opened.engine().table(TABLE);
             var scanner = table.liveSSTables().getFirst().scan(List.of());
