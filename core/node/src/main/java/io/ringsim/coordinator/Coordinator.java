@@ -355,11 +355,17 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     private Behavior<Command> onCommand(Command command) {
+        dispatch(command, replicas);
+        return this;
+    }
+
+    /** Handles a command, whose work is traced if {@code replicaAccess} has a trace. */
+    private void dispatch(Command command, Replicas replicaAccess) {
         switch (command) {
-            case ClientRequest request -> start(request, replicas);
-            case Substep step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL);
-            case ReadPart part -> reads.readPart(withoutPeersMarkedDown(part));
-            case CounterApplied applied -> writes.onCounterApplied(applied);
+            case ClientRequest request -> start(request, replicaAccess);
+            case Substep step -> run(step.request(), replicaAccess, WaitingClient.OnObsolete.FAIL);
+            case ReadPart part -> reads(replicaAccess).readPart(withoutPeersMarkedDown(part));
+            case CounterApplied applied -> writes(replicaAccess).onCounterApplied(applied);
             case CounterUnreadable unreadable -> writes.onCounterUnreadable(unreadable);
             case Truncate truncate -> writes.truncate(truncate);
             case Traced traced -> runTraced(traced);
@@ -383,7 +389,6 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             case ReadEnded ended -> requests.onEnded(ended);
             case ConnectionLost _ -> {} // requests that are waiting for this peer will time out
         }
-        return this;
     }
 
     private void start(ClientRequest request, Replicas replicaAccess) {
@@ -464,15 +469,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     private void runTraced(Traced traced) {
         traces.begin(traced.trace());
-        var replicaAccess = replicas.traced(traced.trace());
-        var command = traced.command();
-        switch (command) {
-            case ClientRequest request -> start(request, replicaAccess);
-            case Substep step -> run(step.request(), replicaAccess, WaitingClient.OnObsolete.FAIL);
-            case CounterApplied applied -> writes(replicaAccess).onCounterApplied(applied);
-            case ReadPart part -> reads(replicaAccess).readPart(part);
-            default -> getContext().getSelf().tell(command);
-        }
+        dispatch(traced.command(), replicas.traced(traced.trace()));
     }
 
     private void useSchema(Schema schema) {
