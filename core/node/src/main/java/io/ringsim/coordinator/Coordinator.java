@@ -491,7 +491,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     private ReadPart withoutPeersMarkedDown(ReadPart part) {
         var ring = part.ring();
         var upNow = lastRingChange.map(change -> change.ring().up()).orElse(ring.up());
-        if (!leavesDownReplicas() || upNow.size() >= ring.up().size()) {
+        if (!leavesDownReplicas() || upNow.containsAll(ring.up())) {
             return part;
         }
         var up = new TreeSet<>(ring.up());
@@ -504,7 +504,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor. */
     private void onRingChanged(RingChanged change) {
         boolean hasLostPeers = lastRingChange
-                .filter(last -> change.ring().up().size() < last.ring().up().size())
+                .filter(last -> !change.ring().up().containsAll(last.ring().up()))
                 .isPresent();
         if (hasLostPeers && leavesDownReplicas()) {
             requests.onPeersDown(change.ring());

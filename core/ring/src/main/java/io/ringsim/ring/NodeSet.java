@@ -87,6 +87,17 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
         return other instanceof NodeId node && isShared(node) != exceptions.contains(node);
     }
 
+    /** If both sets share their list, the cost depends only on their differences from it. */
+    @Override
+    public boolean containsAll(Collection<?> nodes) {
+        if (nodes instanceof NodeSet other && other.shared.equals(shared)) {
+            return Stream.concat(exceptions.stream(), other.exceptions.stream())
+                    .filter(other::contains)
+                    .allMatch(this::contains);
+        }
+        return super.containsAll(nodes);
+    }
+
     @Override
     public int size() {
         return size;

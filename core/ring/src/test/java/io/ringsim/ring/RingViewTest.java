@@ -103,6 +103,24 @@ class RingViewTest {
     }
 
     @Test
+    void aNodeSetContainsAnotherExactlyIfItHasEachOfItsNodes() {
+        var sets = new ArrayList<>(List.of(NodeSet.of(List.of(N1)), NodeSet.of(List.of(N1, N2))));
+        for (var node : List.of(N1, N2, new NodeId("n3"))) {
+            for (var set : List.copyOf(sets)) {
+                sets.add(set.contains(node) ? set.minus(List.of(node)) : set.plus(List.of(node)));
+            }
+        }
+
+        for (var set : sets) {
+            for (var other : sets) {
+                assertThat(set.containsAll(other))
+                        .as("%s, %s", set, other)
+                        .isEqualTo(new TreeSet<>(set).containsAll(other));
+            }
+        }
+    }
+
+    @Test
     void acceptsStatesThatWereSkipped() {
         var one = view(endpoint(N1, 1, Status.NORMAL, 10));
 
