@@ -249,23 +249,32 @@ final class Operator {
                         refuse(requested, Cause.NODE_DOWN, "no other member is available to coordinate the operation"));
     }
 
-    /** Forces the removal on the node that coordinates it. The original removal operation reports the outcome. */
+    /**
+     * Forces a running removal on the node that coordinates it, and returns that removal, which reports the outcome. If
+     * none is running, only the metadata log can start a forced one.
+     */
     private TrackedOperation forceRemoval(OperatorAction.Requested force) {
-        var coordinator = ring.nodes().stream()
+        var coordinators = ring.nodes().stream()
                 .filter(RunningNode::isRunning)
                 .filter(node -> unfinishedOperationOf(node)
                         .filter(operation -> operation.hasRequestType(RemoveNode.class)
                                 && operation.node().equals(force.node()))
                         .isPresent())
-                .findFirst();
-        coordinator.ifPresent(RunningNode::forceRemoval);
-        if (coordinator.isEmpty() && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
-            return requestFromPeer(new OperatorAction.Requested(force.request()));
+                .map(RunningNode::id)
+                .toList();
+        if (coordinators.isEmpty()) {
+            return ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG
+                    ? requestFromPeer(force)
+                    : refuse(force, Cause.INVALID_REQUEST, "No nodes to force removal on, call 'removenode' first");
         }
-        return coordinator
-                .flatMap(RunningNode::operation)
-                .orElseGet(() ->
-                        refuse(force, Cause.INVALID_REQUEST, "No nodes to force removal on, call 'removenode' first"));
+        var coordinator = force.by().orElse(coordinators.getFirst());
+        if (!coordinators.contains(coordinator)) {
+            var reason = "the removal of " + force.node() + " runs on " + coordinators.getFirst() + ", not on "
+                    + coordinator + "; force it there";
+            return refuse(force, Cause.INVALID_REQUEST, reason);
+        }
+        ring.node(coordinator).forceRemoval();
+        return ring.node(coordinator).operation().orElseThrow();
     }
 
     /**
