@@ -153,9 +153,9 @@ public final class TrackedOperation {
         return request.isPresent() && kind.has(effect, protocol);
     }
 
-    /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
+    /** {@return whether the operation is of a kind that can change replica placement: neither maintenance nor a start or restart} */
     public boolean movesRanges() {
-        return !hasEffect(Effect.MAINTENANCE) && !isRestart() && !isStart();
+        return !kind.has(Effect.MAINTENANCE) && !isRestart() && !isStart();
     }
 
     /** Returns whether this is a replacement or removal that has reported missing data on a replica. */
