@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.intercept.Interception;
 import io.ringsim.intercept.MessageAction;
 import io.ringsim.operation.StreamRanges;
+import io.ringsim.sim.RingBuilder;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
 import java.util.ArrayList;
@@ -25,8 +26,11 @@ class InterceptionTest {
     private final List<String> messages = new ArrayList<>();
 
     private SimulatedRing start() {
-        var ring = SimulatedRing.ofNodes(3)
-                .replicationFactor(3)
+        return start(SimulatedRing.ofNodes(3));
+    }
+
+    private SimulatedRing start(RingBuilder builder) {
+        var ring = builder.replicationFactor(3)
                 .set("keyspaces.ks.tables.t", "{ data_per_node: 3MiB, sstables: 3 }")
                 .start();
         ring.watchSessions(message -> messages.add(message.toString()));
@@ -48,7 +52,7 @@ class InterceptionTest {
 
     @Test
     void aFailureNamesTheDroppedMessage() {
-        try (var ring = start()) {
+        try (var ring = start(SimulatedRing.ofNodes(3).set("model.stream_resume_timeout", "0s"))) {
             once(ring, "FILE", DROP);
 
             assertThatThrownBy(stream(ring)::await)
@@ -118,8 +122,19 @@ class InterceptionTest {
     }
 
     @Test
-    void aDuplicateArrivesTwice() {
+    void aSessionDropsADuplicate() {
         try (var ring = start()) {
+            once(ring, "RECEIVED", DUPLICATE);
+
+            stream(ring).await();
+
+            assertThat(messages).containsOnlyOnce("n1 received RECEIVED 1 [ks.t] from n2");
+        }
+    }
+
+    @Test
+    void aDuplicateArrivesTwiceInACassandraProfile() {
+        try (var ring = start(SimulatedRing.ofNodes(3).set("profile", "\"2.1\""))) {
             once(ring, "RECEIVED", DUPLICATE);
 
             var operation = stream(ring);
