@@ -6,11 +6,14 @@ import io.ringsim.cql.grammar.CqlParser.ColumnContext;
 import io.ringsim.cql.grammar.CqlParser.IfExistsContext;
 import io.ringsim.cql.grammar.CqlParser.IfNotExistsContext;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.syntax.Statement.Describe.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -239,30 +242,26 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitDescribe(CqlParser.DescribeContext describe) {
         var described = describe.described();
-        boolean withInternals = describe.INTERNALS() != null;
-        if (described instanceof CqlParser.DescribesKeyspaceContext keyspace) {
-            var name = Optional.ofNullable((CqlParser.@Nullable NameContext) keyspace.name())
-                    .map(keyspaceName -> new QualifiedName(Optional.empty(), NameReader.read(keyspaceName)));
-            return new Statement.Describe("keyspace", name, keyspace.ONLY() != null, withInternals);
-        }
+        Optional<QualifiedName> name = switch (described) {
+            case CqlParser.DescribesKeyspaceContext keyspace
+            when keyspace.name() != null ->
+                Optional.of(new QualifiedName(Optional.empty(), NameReader.read(keyspace.name())));
+            case CqlParser.DescribesOneContext one -> Optional.of(NameReader.read(one.qualifiedName()));
+            case CqlParser.DescribesAnyContext any -> Optional.of(NameReader.read(any.qualifiedName()));
+            default -> Optional.empty();
+        };
+        var target = described instanceof CqlParser.DescribesAnyContext ? Target.ANY : target(described.getStart());
+        return new Statement.Describe(target, name, describe.INTERNALS() != null);
+    }
 
-        String target;
-        Optional<QualifiedName> name = Optional.empty();
-        switch (described) {
-            case CqlParser.DescribesOneContext describesObject -> {
-                target = describesObject.tableWord() != null
-                        ? "table"
-                        : NameReader.lowerCaseText(describesObject.getChild(0));
-                name = Optional.of(NameReader.read(describesObject.qualifiedName()));
-            }
-            case CqlParser.DescribesSchemaContext schema when schema.FULL() != null -> target = "full schema";
-            case CqlParser.DescribesAnyContext describesAny -> {
-                target = "any";
-                name = Optional.of(NameReader.read(describesAny.qualifiedName()));
-            }
-            default -> target = NameReader.lowerCaseText(described.getChild(described.getChildCount() - 1));
-        }
-        return new Statement.Describe(target, name, /* isOnly= */ false, withInternals);
+    private static Target target(Token keyword) {
+        return switch (keyword.getType()) {
+            case CqlParser.FULL -> Target.FULL_SCHEMA;
+            case CqlParser.ONLY -> Target.ONLY_KEYSPACE;
+            case CqlParser.COLUMNFAMILY -> Target.TABLE;
+            case CqlParser.MATERIALIZED -> Target.MATERIALIZED_VIEW;
+            default -> Target.valueOf(keyword.getText().toUpperCase(Locale.ROOT));
+        };
     }
 
     @Override

@@ -188,13 +188,31 @@ public sealed interface Statement {
     /**
      * A DESCRIBE statement.
      *
-     * @param target the kind of object, one of {@code cluster, schema, keyspaces, keyspace, tables, types, functions,
-     *     aggregates, table, index, type, function, aggregate, full schema, any}
-     * @param isOnly whether a keyspace is described without its tables and types (DESCRIBE ONLY)
      * @param withInternals whether table ids and dropped columns are included
      */
-    record Describe(String target, Optional<QualifiedName> name, boolean isOnly, boolean withInternals)
-            implements Statement {}
+    record Describe(Target target, Optional<QualifiedName> name, boolean withInternals) implements Statement {
+        /** What is described, named by the keywords that follow DESCRIBE. A plural lists only names. */
+        public enum Target {
+            CLUSTER,
+            SCHEMA,
+            FULL_SCHEMA,
+            KEYSPACES,
+            TABLES,
+            TYPES,
+            FUNCTIONS,
+            AGGREGATES,
+            KEYSPACE,
+            ONLY_KEYSPACE,
+            TABLE,
+            INDEX,
+            MATERIALIZED_VIEW,
+            TYPE,
+            FUNCTION,
+            AGGREGATE,
+            /** A name without a keyword. */
+            ANY
+        }
+    }
 
     record DropView(QualifiedName name, boolean ifExists) implements Statement {}
 

@@ -11,6 +11,7 @@ import io.ringsim.cql.statement.RowsResponse;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
+import io.ringsim.cql.syntax.Statement.Describe.Target;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.CqlType;
@@ -27,11 +28,13 @@ import io.ringsim.schema.TableDefinition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One execution of a DESCRIBE statement, which returns either CREATE statements or a list of schema object names. The
@@ -59,7 +62,7 @@ public final class DescribeExecution {
     public static String script(Schema schema, Partitioner partitioner) {
         var statement = (Statement.Describe) CqlStatementParser.parse("DESCRIBE SCHEMA WITH INTERNALS");
         var execution = new DescribeExecution(statement, new SchemaCatalog(schema, partitioner), Optional.empty());
-        execution.describeTarget();
+        execution.describeSchema();
         return execution.rows.stream()
                 .map(row -> row.get(row.size() - 1).bytes().toUtf8() + "\n\n")
                 .collect(Collectors.joining());
@@ -71,29 +74,32 @@ public final class DescribeExecution {
      * @param owners the address of each token range's primary replica, keyed by the range's start token
      */
     public CqlResponse execute(ExecutionOptions request, String clusterName, SortedMap<String, String> owners) {
-        if (describe.target().equals("cluster")) {
-            return describeCluster(clusterName, owners);
+        var target = describe.target();
+        switch (target) {
+            case CLUSTER -> {
+                return describeCluster(clusterName, owners);
+            }
+            case KEYSPACES, TABLES, TYPES, FUNCTIONS, AGGREGATES -> {
+                listNames(target);
+                return page(request, "keyspace_name", "type", "name");
+            }
+            case SCHEMA, FULL_SCHEMA -> describeSchema();
+            case KEYSPACE -> describeKeyspaceWithContent(describedKeyspace());
+            case ONLY_KEYSPACE -> describeKeyspace(describedKeyspace());
+            case TABLE, INDEX, MATERIALIZED_VIEW, TYPE, FUNCTION, AGGREGATE, ANY ->
+                describeByName(target, describe.name().orElseThrow());
         }
-        var columnNames = new ArrayList<>(List.of("keyspace_name", "type", "name"));
-        // A plural target, such as DESCRIBE TABLES, lists only names.
-        boolean isPlural = describe.target().endsWith("s");
-        if (isPlural) {
-            listNames(describe.target());
-        } else {
-            describeTarget();
-            columnNames.add("create_statement");
-        }
-        var columns = columnNames.stream()
-                .map(name -> new ResultColumn(RESULT_TABLE, name, SimpleType.TEXT))
-                .toList();
-        return page(columns, request);
+        return page(request, "keyspace_name", "type", "name", "create_statement");
     }
 
     /**
      * Returns the requested page of {@link #rows}. The paging state holds a row offset and the schema version for which
      * the offset is valid ({@code DescribeStatement#getOffset}).
      */
-    private CqlResponse page(List<ResultColumn> columns, ExecutionOptions request) {
+    private CqlResponse page(ExecutionOptions request, String... columnNames) {
+        var columns = Stream.of(columnNames)
+                .map(name -> new ResultColumn(RESULT_TABLE, name, SimpleType.TEXT))
+                .toList();
         long version = Schema.uuid(catalog.schema().version()).getLeastSignificantBits();
         int offset = request.pagingState()
                 .map(state -> offset(state.slice(), version))
@@ -164,21 +170,21 @@ public final class DescribeExecution {
         return keyspaces;
     }
 
-    private void listNames(String target) {
+    private void listNames(Target target) {
         var keyspaces = keyspaces();
-        if (target.equals("keyspaces")) {
+        if (target == Target.KEYSPACES) {
             keyspaces.forEach(name -> addNameRow(name, "keyspace", name));
             return;
         }
         for (var keyspace : currentKeyspace.map(List::of).orElseGet(() -> List.copyOf(keyspaces))) {
-            if (target.equals("tables")) {
+            if (target == Target.TABLES) {
                 SystemTables.tablesOf(keyspace)
                         .forEach(table ->
                                 addNameRow(keyspace, "table", table.id().table()));
                 tables(keyspace)
                         .forEach(table -> addNameRow(
                                 keyspace, "table", table.metadata().id().table()));
-            } else if (target.equals("types")) {
+            } else if (target == Target.TYPES) {
                 catalog.userTypes(keyspace).forEach(type -> addNameRow(keyspace, "type", type.name()));
             }
         }
@@ -188,36 +194,28 @@ public final class DescribeExecution {
         return catalog.definitions(keyspace);
     }
 
-    private void describeTarget() {
-        String target = describe.target();
-        if (target.endsWith("schema")) {
-            for (var keyspace : keyspaces()) {
-                if (target.equals("full schema") || !SystemTables.isSystemKeyspace(keyspace)) {
-                    describeKeyspaceWithContent(keyspace);
-                }
-            }
-        } else if (target.equals("keyspace")) {
-            var keyspace = describe.name()
-                    .map(QualifiedName::name)
-                    .or(() -> currentKeyspace)
-                    .orElse("");
-            if (describe.isOnly()) {
-                describeKeyspace(keyspace);
-            } else {
+    private void describeSchema() {
+        for (var keyspace : keyspaces()) {
+            if (describe.target() == Target.FULL_SCHEMA || !SystemTables.isSystemKeyspace(keyspace)) {
                 describeKeyspaceWithContent(keyspace);
             }
-        } else {
-            describeByName(target, describe.name().orElseThrow());
         }
+    }
+
+    private String describedKeyspace() {
+        return describe.name()
+                .map(QualifiedName::name)
+                .or(() -> currentKeyspace)
+                .orElse("");
     }
 
     /**
      * Describes the tables, indexes or types that have the given name. If the statement does not say which kind of
      * object it means, a keyspace with that name takes precedence.
      */
-    private void describeByName(String target, QualifiedName qualifiedName) {
+    private void describeByName(Target target, QualifiedName qualifiedName) {
         String name = qualifiedName.name();
-        boolean isAny = target.equals("any");
+        boolean isAny = target == Target.ANY;
         boolean mayBeKeyspace = isAny && qualifiedName.keyspace().isEmpty();
         if (mayBeKeyspace && keyspaces().contains(name)) {
             describeKeyspaceWithContent(name);
@@ -228,7 +226,7 @@ public final class DescribeExecution {
                 .keyspace()
                 .or(() -> currentKeyspace)
                 .orElseThrow(() -> CqlError.invalid("No keyspace specified and no current keyspace"));
-        if (isAny || target.equals("table")) {
+        if (isAny || target == Target.TABLE) {
             SystemTables.tablesOf(keyspace).stream()
                     .filter(table -> table.id().table().equals(name))
                     .forEach(this::describeSystemTable);
@@ -236,23 +234,23 @@ public final class DescribeExecution {
                     .filter(table -> table.metadata().id().table().equals(name))
                     .forEach(this::describeTable);
         }
-        if (isAny || target.equals("index")) {
+        if (isAny || target == Target.INDEX) {
             tables(keyspace).forEach(table -> describeIndexes(table, name));
         }
-        if (isAny || target.equals("type")) {
+        if (isAny || target == Target.TYPE) {
             describeTypes(keyspace, name);
         }
         CqlError.check(!rows.isEmpty(), notFoundMessage(target, keyspace, name));
     }
 
-    private static String notFoundMessage(String target, String keyspace, String name) {
+    private static String notFoundMessage(Target target, String keyspace, String name) {
         var missing = "'" + name + "' not found in ";
         return switch (target) {
-            case "any" -> missing + "keyspace '" + keyspace + "'";
-            case "table" -> "Table " + missing + "keyspace '" + keyspace + "'";
-            case "index" -> "Table for existing index " + missing + "'" + keyspace + "'";
-            case "materialized" -> "Materialized view " + missing + "'" + keyspace + "'";
-            default -> "User defined " + target + " " + missing + "'" + keyspace + "'";
+            case ANY -> missing + "keyspace '" + keyspace + "'";
+            case TABLE -> "Table " + missing + "keyspace '" + keyspace + "'";
+            case INDEX -> "Table for existing index " + missing + "'" + keyspace + "'";
+            case MATERIALIZED_VIEW -> "Materialized view " + missing + "'" + keyspace + "'";
+            default -> "User defined " + target.name().toLowerCase(Locale.ROOT) + " " + missing + "'" + keyspace + "'";
         };
     }
 
