@@ -19,7 +19,7 @@ import org.apiguardian.api.API;
 
 /**
  * The kinds of operations, with their gossip statuses and their effects. Plans, checks and the shrinker derive
- * their rules from the effects, so a new kind needs no change there.
+ * most of their rules from the effects. CONTRIBUTING.md lists the others.
  */
 @API(status = API.Status.INTERNAL)
 public enum OperationKind {
