@@ -21,7 +21,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Assassinate(NodeId node) implements Request {
-    static final RequestForm FORM = RequestForm.forDeadNode(
+    static final RequestForm FORM = RequestForm.of(
             OperationKind.ASSASSINATE,
             "Forcibly removes a dead node from the ring without re-replicating its data.",
             List.of(),

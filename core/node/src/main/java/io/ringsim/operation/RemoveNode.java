@@ -31,7 +31,7 @@ public record RemoveNode(
     static final String REPAIR_AFTERWARDS =
             "writes that reached only the lost replica are not restored: run repair afterwards";
 
-    static final RequestForm FORM = RequestForm.forDeadNode(
+    static final RequestForm FORM = RequestForm.of(
             OperationKind.REMOVE,
             "Removes a dead node from the ring and re-replicates its data from the remaining replicas.",
             List.of(Field.flag(

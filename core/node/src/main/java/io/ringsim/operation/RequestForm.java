@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
@@ -139,16 +140,9 @@ public record RequestForm(
         return Arrays.stream(items.split(",", -1)).map(String::strip).toList();
     }
 
-    /** Creates the form of an operation that the target node runs itself. */
     static RequestForm of(
             OperationKind kind, String description, List<Field> fields, Function<Arguments, Request> parser) {
-        return new RequestForm(kind.toString(), description, /* isRunByAnotherNode= */ false, fields, parser);
-    }
-
-    /** Creates the form of an operation that another member runs for a dead node. */
-    static RequestForm forDeadNode(
-            OperationKind kind, String description, List<Field> fields, Function<Arguments, Request> parser) {
-        return new RequestForm(kind.toString(), description, /* isRunByAnotherNode= */ true, fields, parser);
+        return new RequestForm(kind.toString(), description, kind.has(Effect.TARGETS_DEAD_NODE), fields, parser);
     }
 
     public Request request(Arguments arguments) {
