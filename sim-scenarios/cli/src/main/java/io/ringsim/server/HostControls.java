@@ -9,7 +9,6 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
@@ -54,8 +53,8 @@ final class HostControls {
 
         boolean force = "true".equals(arguments.get("force"));
         boolean hasNode = arguments.containsKey("node");
-        if (operationName.equals("remove") && force) {
-            forceRemoval(hasNode, node);
+        if (operationName.equals("remove") && force && !hasNode) {
+            sendOutcome(Outcomes.json(host.forceRemoval().join()));
             return;
         }
         if (operationName.equals("drain") && !hasNode) {
@@ -93,14 +92,6 @@ final class HostControls {
             sendOutcome(Outcomes.json(problems));
         } catch (MalformedTextException invalid) {
             response.sendText(400, invalid.description() + "; " + invalid.remedy());
-        }
-    }
-
-    private void forceRemoval(boolean hasNode, NodeId dead) throws IOException {
-        if (hasNode) {
-            runAndStream(host.operate(new RemoveNode(dead).withForce())::follow);
-        } else {
-            sendOutcome(Outcomes.json(host.forceRemoval().join()));
         }
     }
 

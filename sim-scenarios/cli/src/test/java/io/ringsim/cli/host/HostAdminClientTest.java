@@ -331,6 +331,7 @@ class HostAdminClientTest {
         assertThat(alive.exitCode()).isEqualTo(1);
         assertThat(alive.err()).contains("remove refused: Node h1-1 is alive and owns this ID.");
         assertThat(admin("token", "remove", "h9-9").err()).contains("not a member of the token ring: h9-9");
+        assertThat(admin("token", "remove", "h1-1", "--force").err()).contains("Node h1-1 is alive");
         assertThat(admin("token", "remove", "--force").err()).contains("No nodes to force removal on");
         assertThat(admin("token", "remove").exitCode()).isEqualTo(2);
     }
