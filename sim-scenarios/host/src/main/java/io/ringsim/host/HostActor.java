@@ -282,8 +282,8 @@ final class HostActor extends AbstractBehavior<Command> {
 
             // Other operations.
             case Run run -> onRun(run);
-            case Operate operate -> operations.run(operate);
-            case ScheduledRepair(var operate) -> operations.runScheduled(operate);
+            case Operate operate -> operations.run(operate, /* isScheduled= */ false);
+            case ScheduledRepair(var operate) -> operations.run(operate, /* isScheduled= */ true);
             case CancelRepair(var node, var replyTo) -> operations.cancelRepair(node, replyTo);
             case ForceRemoval force -> operations.forceRemoval(force);
             case SetThrottles set -> operations.setThrottles(set);

@@ -110,7 +110,7 @@ final class NodeJoins {
         } else if (nodes.canRetryAddition(node)) {
             nodes.setProblem(node, Optional.empty());
         }
-        operations.run(new Operate(request, replyTo));
+        operations.run(new Operate(request, replyTo), /* isScheduled= */ false);
     }
 
     /** Returns why a running host refuses a request to join a node, or empty if it accepts the request. */

@@ -40,17 +40,12 @@ final class NodeOperations {
         this.nodes = host.nodes();
     }
 
-    /** Passes an operation to the node that executes it, or refuses the operation. */
-    void run(Operate command) {
-        run(command, /* isScheduled= */ false);
-    }
-
-    /** Runs a scheduled repair, which yields to the operations of callers. */
-    void runScheduled(Operate command) {
-        run(command, /* isScheduled= */ true);
-    }
-
-    private void run(Operate command, boolean isScheduled) {
+    /**
+     * Passes an operation to the node that executes it, or refuses the operation.
+     *
+     * @param isScheduled whether this is a scheduled repair, which yields to the operations of callers
+     */
+    void run(Operate command, boolean isScheduled) {
         var request = command.request();
         if (nodes.isCancelling(request.node())) {
             command.replyTo().tell(new Operation.Refused("the join of " + request.node() + " is being cancelled"));
