@@ -14,7 +14,6 @@ import java.util.Optional;
  * start, and wait until every member marks the node up.
  */
 final class OrderlyRestart {
-
     /** The time that open client requests get to finish, and to store their hints, in profile {@code ringsim}. */
     private static final Duration CLIENT_GRACE = Duration.ofSeconds(5);
 

@@ -84,8 +84,16 @@ final class Retries {
 
     /** Schedules the repairs that an attempt has made necessary, and records its progress. Call this whenever one ends. */
     void onEnded(Attempt attempt) {
-        maybeScheduleRepairsAfter(attempt);
-        limit.onEnded(attempt.operation());
+        var operation = attempt.operation();
+        var step = attempt.retryingStep();
+        if (step.isEmpty() && isJoinRepeatedAtStart(operation)) {
+            step = attempts.findRetriedStepLike(operation);
+        }
+        if (step.isPresent()) {
+            boolean wasFaultFree = faults.isFaultFreeFor(ring.now().minus(operation.startedAt()));
+            scheduleNow(followUps.onOperationEnded(operation, step.get().step(), wasFaultFree));
+        }
+        limit.onEnded(operation);
     }
 
     /** Schedules the next attempt of a step whose operation has not completed, unless a retry would be in vain. */
@@ -262,17 +270,5 @@ final class Retries {
     private void startExtraStep(Step step, OperatorAction action, String reason) {
         log.logAddedStep(action.name(), action.node(), reason);
         driver.start(step, action);
-    }
-
-    private void maybeScheduleRepairsAfter(Attempt attempt) {
-        var operation = attempt.operation();
-        var step = attempt.retryingStep();
-        if (step.isEmpty() && isJoinRepeatedAtStart(operation)) {
-            step = attempts.findRetriedStepLike(operation);
-        }
-        if (step.isPresent()) {
-            boolean wasFaultFree = faults.isFaultFreeFor(ring.now().minus(operation.startedAt()));
-            scheduleNow(followUps.onOperationEnded(operation, step.get().step(), wasFaultFree));
-        }
     }
 }
