@@ -100,10 +100,19 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
         return new Change(action.name(), Kind.OPERATION, withOnlySteps(base, steps), steps.size() - 1);
     }
 
-    /** Returns a removal that is forced before it streams. Cassandra can only force a removal that is running. */
+    /**
+     * Returns a removal that is forced before it streams, unless the timeline forces it already. Cassandra can only force
+     * a removal that is running.
+     */
     private static Change forcedRemoval(Scenario base, OperatorAction.Requested force) {
         var removal = operation(base, new OperatorAction.Requested(new RemoveNode(force.node()), force.by()));
         var steps = new ArrayList<>(removal.scenario.timeline());
+        if (steps.stream()
+                .anyMatch(step -> step.action() instanceof OperatorAction other
+                        && other.isForcedRemoval()
+                        && other.node().equals(force.node()))) {
+            return removal;
+        }
         var start = new Step.With(Step.PREVIOUS, Duration.ofSeconds(1), Optional.empty());
         steps.add(removal.firstStepIndex + 1, new Step(start, force));
         return removal.withScenario(removal.scenario.withTimeline(steps));

@@ -311,17 +311,19 @@ class SimulatedPlansTest {
         assertThat(plan.get("verdict").asText()).isEqualTo("will work, with risks");
     }
 
-    @Test
-    void aForcedRemovalHasBothCommandsAndNamesTheMissingData() {
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "remove --ring - --node n3 --force"})
+    void aForcedRemovalHasBothCommandsAndNamesTheMissingData(String arguments) {
         var ran = plan(RING.formatted("4.1") + """
             timeline:
               - { at: 0s, fault: crash, node: n3 }
               - { at: 2m, do: remove, node: n3 }
               - { at: 2m35s, do: remove, node: n3, force: true }
-            """, "-");
+            """, arguments);
 
         assertThat(ran.out())
-                .containsSubsequence("will lack data", "nodetool removenode HOST_ID", "nodetool removenode force");
+                .containsSubsequence("will lack data", "nodetool removenode HOST_ID", "nodetool removenode force")
+                .doesNotContain("No nodes to force removal on");
     }
 
     @ParameterizedTest
