@@ -1,5 +1,6 @@
 package io.ringsim.streaming;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
@@ -51,9 +52,23 @@ final class RunningPlan {
             var backoff = succession.backoff(now, resumeTimeout).filter(_ -> mayReplace);
             isWaiting = backoff.isPresent();
             if (!isWaiting) {
-                results.add(breakOr(ended));
+                results.add(mayReplace ? expiredBreak() : breakOr(ended));
             }
             return backoff;
+        }
+
+        /** Returns the break that has outlasted the time for successors. Its reason counts them, if there were any. */
+        private SessionEnded expiredBreak() {
+            var outage = succession.outage().orElseThrow();
+            var broken = outage.cause();
+            if (outage.laterFailures() == 0) {
+                return broken;
+            }
+            var first = broken.session().failure().orElseThrow();
+            var reason = first.reason() + ", and " + Amounts.count(outage.laterFailures(), "successor")
+                    + " got no further within stream_resume_timeout (" + Amounts.duration(resumeTimeout) + ")";
+            var failure = new SessionRecord.Failure(first.cause(), reason, first.atFault());
+            return new SessionEnded(withFailure(broken.session(), failure), broken.transfers());
         }
 
         private SessionEnded breakOr(SessionEnded ended) {

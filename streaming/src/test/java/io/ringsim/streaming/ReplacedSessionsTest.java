@@ -148,7 +148,12 @@ class ReplacedSessionsTest {
 
         assertThat(ring.simulation.now().minus(brokenAt)).isBetween(Duration.ofSeconds(120), Duration.ofSeconds(121));
         assertThat(sessions(events)).hasSizeBetween(8, 13);
-        assertThat(result).isEqualTo(new SessionEnded(sessions(events).getFirst(), List.of()).result());
+        var first = new SessionEnded(sessions(events).getFirst(), List.of()).result();
+        assertThat(result).usingRecursiveComparison().ignoringFields("failure").isEqualTo(first);
+        assertThat(result.failure())
+                .isEqualTo(
+                        "%s, and %d successors got no further within stream_resume_timeout (2m)",
+                        first.failure(), sessions(events).size() - 1);
     }
 
     @Test

@@ -66,6 +66,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         STALL("stalled by a fault at %s", "", ""),
         POLICY("rate of the stream policy of %s", "change", "model.stream_policy"),
         FAILED_SESSION("stalled stream with %s, until its session failed", "", ""),
+        RESUMPTION("wait to resume the stream with %s", "", ""),
         NEXT_ATTEMPT("wait for the next attempt", "", ""),
         COORDINATION("waiting for other nodes or the disk", "", "");
 

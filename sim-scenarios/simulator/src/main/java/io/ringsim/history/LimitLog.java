@@ -39,6 +39,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -83,7 +86,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         }
         var node = streamed.node();
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
-            onSessionPrepared(prepared.plan(), node, prepared.peer());
+            onSessionPrepared(prepared.session().id());
         } else if (streamed.event() instanceof RangeStreamer.Progress progress) {
             if (progress.direction() == RangeStreamer.Direction.RECEIVED) {
                 getOrCreateFlow(progress.plan(), node, progress.peer()).onReceived(progress);
@@ -94,15 +97,25 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         }
     }
 
-    private void onSessionPrepared(String plan, NodeId node, NodeId peer) {
+    private void onSessionPrepared(SessionRecord.Id id) {
         // A repair can stream from one peer several times. Each time gets a new flow, so that the pauses in between do
         // not count as streaming time.
-        var key = new SessionKey(plan, node, peer);
+        var key = SessionKey.of(id);
         var previousFlow = flows.get(key);
-        if (previousFlow != null && previousFlow.hasEnded()) {
-            flows.put(key, register(plan, previousFlow.successor()));
+        if (previousFlow != null && id.attempt() > 0 && isOnlyPreparedEnd(id)) {
+            previousFlow.endUnreportedSessions();
         }
-        getOrCreateFlow(plan, node, peer).onSessionPrepared();
+        if (previousFlow != null && previousFlow.hasEnded()) {
+            flows.put(key, register(id.plan(), previousFlow.successor()));
+        }
+        getOrCreateFlow(id.plan(), id.node(), id.peer()).onSessionPrepared();
+    }
+
+    private boolean isOnlyPreparedEnd(SessionRecord.Id id) {
+        return ring.streams().openEnds().stream()
+                .filter(end -> end.preparedAt().isPresent())
+                .map(end -> end.record().id())
+                .allMatch(other -> other.equals(id) || !SessionKey.of(other).equals(SessionKey.of(id)));
     }
 
     @Override
@@ -178,8 +191,19 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                         .sum(),
                 session.failure().isPresent(),
                 session.id().node().equals(session.id().initiator()),
-                session.received().reusedBytes(),
-                session.reusedFiles());
+                newlyReused(session, record -> record.received().reusedBytes()),
+                (int) newlyReused(session, SessionRecord::reusedFiles));
+    }
+
+    /** Returns what a session has reused beyond its predecessors, so that a further break does not count that again. */
+    private long newlyReused(SessionRecord session, ToLongFunction<SessionRecord> reused) {
+        long earlier = IntStream.range(0, session.id().attempt())
+                .mapToObj(attempt -> ring.streams().end(session.id().withAttempt(attempt)))
+                .flatMap(Optional::stream)
+                .mapToLong(end -> reused.applyAsLong(end.record()))
+                .max()
+                .orElse(0);
+        return Math.max(0, reused.applyAsLong(session) - earlier);
     }
 
     /**
@@ -192,11 +216,10 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         var streaming =
                 Period.union(operationFlows.stream().map(StreamFlow::period).toList());
         var streamingTime = Period.totalLength(streaming);
-        var stall = findFailedSessionStall(run, streaming);
-        var otherTime =
-                duration.minus(streamingTime).minus(stall.map(Limit::time).orElse(Duration.ZERO));
+        var waits = waitsOfBrokenStreams(run, streaming);
+        var otherTime = waits.stream().map(Limit::time).reduce(duration.minus(streamingTime), Duration::minus);
         var limits = new ArrayList<>(limitsOutsideStreaming(operation, otherTime, streaming));
-        stall.ifPresent(limits::add);
+        limits.addAll(waits);
         limits.removeIf(limit -> !isSignificant(limit.time(), duration));
         if (!operationFlows.isEmpty()) {
             limits.addAll(streamingLimits(operationFlows, streamingTime, duration));
@@ -209,6 +232,39 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             limits.replaceAll(Limit::withConnectionsAsRemedy);
         }
         return Limit.sum(limits);
+    }
+
+    /** Splits the time that failed sessions have cost into the wait for their successors and the stall before it. */
+    private List<Limit> waitsOfBrokenStreams(RunResult.OperationRun run, List<Period> streaming) {
+        var last = run.sessions().stream()
+                .filter(session -> session.attempt() > 0)
+                .max(Comparator.comparing(RunResult.SessionRun::started));
+        if (last.isEmpty()) {
+            return findFailedSessionStall(run, streaming).stream().toList();
+        }
+        var outages = outagesOf(run);
+        var wait = Limit.of(Kind.RESUMPTION, last.get().peer()).withTime(lengthOutside(outages, streaming));
+        var explained =
+                Period.union(Stream.concat(streaming.stream(), outages.stream()).toList());
+        return Stream.concat(Stream.of(wait), findFailedSessionStall(run, explained).stream())
+                .toList();
+    }
+
+    /** Returns the parts of an operation between the break of a session and the handshake or failure of its successor. */
+    private List<Period> outagesOf(RunResult.OperationRun run) {
+        var plans = run.sessions().stream().map(RunResult.SessionRun::plan).collect(Collectors.toSet());
+        var outages = new ArrayList<Period>();
+        for (var end : ring.streams().ends()) {
+            var id = end.record().id();
+            if (id.attempt() > 0 && id.node().equals(id.initiator()) && plans.contains(id.plan())) {
+                var until = end.preparedAt().or(end::endedAt).orElseGet(ring::now);
+                ring.streams()
+                        .end(id.withAttempt(id.attempt() - 1))
+                        .flatMap(StreamLedger.End::endedAt)
+                        .ifPresent(brokenAt -> outages.add(new Period(brokenAt, until)));
+            }
+        }
+        return Period.intersect(Period.union(outages), List.of(new Period(run.started(), run.ended())));
     }
 
     /** Returns the time in which an operation had no stream but those that were going to fail. */

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -101,6 +102,18 @@ public final class RunActivity {
     private final List<FaultStarted> activeFaults = new ArrayList<>();
     private final List<FaultRun> endedFaults = new ArrayList<>();
 
+    private final Function<SessionEnded, Optional<Duration>> successorStarts;
+
+    /** Creates an activity that has only the events, in which every session starts when it is prepared. */
+    public RunActivity() {
+        this(_ -> Optional.empty());
+    }
+
+    /** Creates an activity that also knows when each successor was opened, which may be long before its first event. */
+    RunActivity(Function<SessionEnded, Optional<Duration>> successorStarts) {
+        this.successorStarts = successorStarts;
+    }
+
     /** Returns the name by which commands select a session, given its operation's index and its own, both from 0. */
     public static String sessionId(int operation, int session) {
         return "op" + (operation + 1) + "-s" + (session + 1);
@@ -156,7 +169,8 @@ public final class RunActivity {
     private void onSessionEnded(SessionEnded end) {
         var key = new SessionKey(end.plan(), end.node(), end.peer());
         var parallelSessions = openSessions.get(key);
-        var run = end.toSessionRun(parallelSessions == null ? end.at() : parallelSessions.started());
+        var firstEventAt = parallelSessions == null ? end.at() : parallelSessions.started();
+        var run = end.toSessionRun(successorStarts.apply(end).orElse(firstEventAt));
         endedSessions.add(run);
         int operationIndex = operationIndexOf(end.operationId(), end.node());
         var id = "";

@@ -162,14 +162,23 @@ public sealed interface RunEvent {
             implements OfNode {
         @Override
         public Optional<String> logText() {
-            return Optional.of(
-                    operation + ": session with " + peer + (attempt == 0 ? " prepared" : " continues the broken one")
-                            + formatDetails(
-                                    formatSize("reused", bytesReused),
-                                    formatSize("to receive", bytesToReceive),
-                                    formatSize("to send", bytesToSend),
-                                    formatCount("files to receive", filesToReceive),
-                                    formatCount("files to send", filesToSend)));
+            return Optional.of(formatSession(operation, peer, attempt) + " prepared" + details());
+        }
+
+        private String details() {
+            if (bytesReused == 0) {
+                return formatDetails(
+                        formatSize("to receive", bytesToReceive),
+                        formatSize("to send", bytesToSend),
+                        formatCount("files to receive", filesToReceive),
+                        formatCount("files to send", filesToSend));
+            }
+            long selected = bytesToReceive + bytesToSend;
+            return formatDetails(
+                    formatSize("selected", selected),
+                    formatSize("reused", bytesReused),
+                    formatSize("to transfer", selected - bytesReused),
+                    formatCount("files selected", filesToReceive + filesToSend));
         }
     }
 
@@ -257,12 +266,13 @@ public sealed interface RunEvent {
 
         @Override
         public Optional<String> logText() {
-            return Optional.of(operation + ": session with " + peer + " ended: " + state + formatDetails(failure)
+            return Optional.of(formatSession(operation, peer, attempt) + " ended: " + state + formatDetails(failure)
                     + formatDetails(
                             formatSize("received", bytesReceived),
                             formatSize("sent", bytesSent),
                             formatCount("files received", filesReceived),
                             formatCount("files sent", filesSent),
+                            formatCount("files reused", filesReused),
                             formatCount("retries", retries)));
         }
     }
@@ -713,6 +723,10 @@ public sealed interface RunEvent {
     }
 
     /** Joins the non-empty parts and puts them in parentheses. */
+    private static String formatSession(String operation, NodeId peer, int attempt) {
+        return operation + ": session with " + peer + (attempt == 0 ? "" : " (attempt " + (attempt + 1) + ")");
+    }
+
     private static String formatDetails(String... parts) {
         var text = Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
         return text.isEmpty() ? "" : " (" + text + ")";

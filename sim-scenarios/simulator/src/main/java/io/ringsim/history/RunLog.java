@@ -12,6 +12,8 @@ import io.ringsim.operation.Request;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RingObserver;
+import io.ringsim.process.Shutdown;
+import io.ringsim.process.StreamLedger;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -84,7 +86,7 @@ public final class RunLog implements RingObserver {
     /** The IDs of the stream plans in which a session has been prepared. */
     private final TreeSet<String> preparedPlans = new TreeSet<>();
 
-    private final RunActivity activity = new RunActivity();
+    private final RunActivity activity = new RunActivity(this::startOfSuccessor);
     /** The nodes that have started a range movement since the last call of {@link #takeMovingNodes}. */
     private final List<NodeId> movingNodes = new ArrayList<>();
 
@@ -208,6 +210,28 @@ public final class RunLog implements RingObserver {
             faults.recordNotPaused(node.id());
         }
         gossip.onNodeChanged(now);
+    }
+
+    /** Ends the sessions of a stopped node at once if their operation can outlast it, by resuming the other streams. */
+    @Override
+    public Runnable beforeStop(NodeInspector node, Shutdown shutdown) {
+        if (ring.settings().streaming().resumesStreams()) {
+            sessions.failSessionsOfStoppedNodes(ring.now(), ring.streams()::current, id -> !id.equals(node.id()));
+        }
+        return () -> {};
+    }
+
+    /** Returns when a successor was opened, or the first of parallel ones. Empty for any other session. */
+    private Optional<Duration> startOfSuccessor(RunEvent.SessionEnded session) {
+        if (session.attempt() == 0) {
+            return Optional.empty();
+        }
+        var key = new SessionKey(session.plan(), session.node(), session.peer());
+        return ring.streams().ends().stream()
+                .filter(end -> end.record().id().attempt() == session.attempt()
+                        && SessionKey.of(end.record().id()).equals(key))
+                .findFirst()
+                .map(StreamLedger.End::openedAt);
     }
 
     public void logStatement(RunEvent.StatementEnded statement) {

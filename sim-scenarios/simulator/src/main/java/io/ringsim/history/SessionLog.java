@@ -28,10 +28,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -70,6 +72,9 @@ public final class SessionLog implements NetworkObserver {
     private final Supplier<Duration> clock;
     private final Map<SessionKey, OpenSession> openSessions = new LinkedHashMap<>();
 
+    /** The sessions that this log has ended for their node, whose own report may still be on its way. */
+    private final Set<SessionRecord.Id> endedByLog = new HashSet<>();
+
     /** The number of messages about files, by session, direction and kind. */
     private final SortedMap<String, Integer> fileMessageCounts = new TreeMap<>();
 
@@ -100,7 +105,7 @@ public final class SessionLog implements NetworkObserver {
 
     private void onEvent(SessionRecord record, RunEvent event) {
         var id = record.id();
-        var key = new SessionKey(id.plan(), id.node(), id.peer());
+        var key = SessionKey.of(id);
         if (event instanceof RunEvent.SessionPrepared start) {
             openSessions
                     .computeIfAbsent(key, any -> new OpenSession(start))
@@ -111,7 +116,7 @@ public final class SessionLog implements NetworkObserver {
         }
         var session = openSessions.get(key);
         if (session == null || session.records.replace(id, record) == null) {
-            if (event instanceof RunEvent.SessionEnded) {
+            if (event instanceof RunEvent.SessionEnded && !endedByLog.contains(id)) {
                 events.accept(event); // The session ended before it was prepared.
             }
         } else if (event instanceof RunEvent.SessionEnded end) {
@@ -154,6 +159,7 @@ public final class SessionLog implements NetworkObserver {
                 if (!published.hasEnded()) {
                     var record = current.apply(published);
                     var end = NodeEventTranslator.endOf(now, record, start.operation(), start.operationId());
+                    endedByLog.add(record.id());
                     logFiles(now, record);
                     events.accept(end.withCurveAndOperationId(session.curve.points(), start.operationId()));
                 }

@@ -175,6 +175,13 @@ final class StreamFlow {
         hasEnded = openSessionCount == 0;
     }
 
+    /** Fails the sessions that still count as open, because their receiver was killed before it could report their end. */
+    void endUnreportedSessions() {
+        while (openSessionCount > 0) {
+            onSessionEnded(/* hasFailed= */ true);
+        }
+    }
+
     /** Adds to each resource the time that the bytes since the previous charge have taken on it. */
     private void chargeBatch(Duration until) {
         if (unchargedBytes > 0) {

@@ -43,8 +43,8 @@ public record Measurements(
      *
      * @param files the files that are durable on their receiver, in both directions
      * @param entireFiles the part of {@code files} that belongs to entire SSTables
-     * @param bytesReused the incoming bytes that this end had from earlier sessions
-     * @param filesReused the part of {@code files} that was not sent again
+     * @param bytesReused the incoming bytes that this end had from earlier sessions, and that no predecessor has reused
+     * @param filesReused the whole files that were not sent again, and that no predecessor has reused
      */
     public record Session(
             NodeId node,

@@ -94,11 +94,15 @@ final class MetricDefinitions {
         setTitle("data moved");
         addSessionBytes(
                 "reused",
-                "Data that receivers had from earlier sessions, and that was not sent again",
+                "Data that receivers had from earlier sessions, and that was not sent again; it counts once in each attempt of an operation",
                 Session::bytesReused,
                 INCOMING,
                 DETAIL);
-        addSessionCount("reused_files", "Files that receivers had from earlier sessions", Session::filesReused, DETAIL);
+        addSessionCount(
+                "reused_files",
+                "Whole files that receivers had from earlier sessions, counted like that data",
+                Session::filesReused,
+                DETAIL);
         addSessionBytes("streamed_out", "Data sent by streaming", Session::bytesSent, DETAIL);
         addSessionBytes(
                 "streamed_between_dcs", "Data received from another datacenter", Session::bytesFromOtherDatacenter);
@@ -111,7 +115,7 @@ final class MetricDefinitions {
                 DETAIL);
         addSessionCount(
                 "files",
-                "Streamed files that reached their receiver's disk; an entire SSTable counts once for each component",
+                "Streamed files that reached their receiver's disk; an entire SSTable counts once for each component, and a reused file once for each session",
                 Session::files,
                 DETAIL);
         addSessionCount(

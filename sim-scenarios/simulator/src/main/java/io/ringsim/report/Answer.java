@@ -5,6 +5,7 @@ import io.ringsim.history.Deviation;
 import io.ringsim.history.Overload;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunText;
+import io.ringsim.history.SessionCounts;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.ViolationKind;
@@ -152,17 +153,12 @@ public final class Answer {
             return Optional.empty();
         }
 
-        long failed = sessions.stream()
-                .filter(session -> !session.failure().isEmpty())
-                .count();
-        long files = sessions.stream()
-                .mapToLong(session -> session.filesSent() + session.filesReceived())
-                .sum();
         long retries = Math.round(metrics.value("file_retries"));
+        boolean hasReused = sessions.stream().anyMatch(session -> session.bytesReused() > 0);
         return Optional.of(Line.info(
                 "Streaming",
-                Amounts.count(sessions.size(), "session") + (failed > 0 ? " (" + failed + " failed)" : "")
-                        + ", " + Amounts.count(files, "file") + ", " + retries + (retries == 1 ? " retry" : " retries")
+                SessionCounts.describe(sessions) + ", " + retries + (retries == 1 ? " retry" : " retries")
+                        + (hasReused ? "; reused " + metrics.format("reused") : "")
                         + "; senders waited " + metrics.format("credit_wait") + " for receivers"));
     }
 

@@ -128,7 +128,25 @@ record FailureOrigins(RunParts parts) {
                 .filter(at -> at.compareTo(facts.openedAt()) < 0)
                 .orElse(facts.openedAt());
         var search = searchOf(failure.cause(), id, from, facts.failedAt());
-        return search.findIn(parts.log.faults()).map(fault -> blame(search, fault, observation));
+        return search.findIn(parts.log.faults()).map(fault -> blame(search, fault, observation + successorsNote(id)));
+    }
+
+    /** Returns how long successors were tried, or an empty string unless the last of them has failed to reach its peer. */
+    private String successorsNote(SessionRecord.Id id) {
+        var successors = Stream.iterate(id.attempt() + 1, attempt -> attempt + 1)
+                .map(attempt -> parts.ring.streams().end(id.withAttempt(attempt)))
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .toList();
+        if (successors.isEmpty()
+                || successors.getLast().record().failure().stream()
+                        .noneMatch(failure -> failure.cause() == FailureCause.CONNECTION)) {
+            return "";
+        }
+        var until = successors.getLast().endedAt().orElseGet(parts.ring::now);
+        var timeout = parts.scenario().model().streaming().resumeTimeout();
+        return "; " + Amounts.count(successors.size(), "successor") + " tried to resume the stream until "
+                + Amounts.timestamp(until) + " (stream_resume_timeout is " + Amounts.duration(timeout) + ")";
     }
 
     private Optional<String> policyFailureOf(SessionRecord.Id id) {

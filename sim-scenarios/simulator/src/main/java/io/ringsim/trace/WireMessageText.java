@@ -282,7 +282,7 @@ final class WireMessageText {
         if (summary.isCommitted()) {
             return ", skipped";
         }
-        return summary.reused().isEmpty() ? "" : ", " + summary.reused().size() + " reused";
+        return summary.reused().isEmpty() ? "" : ", " + summary.reused().size() + " kept in whole or in part";
     }
 
     private static String formatHoldings(StreamMessage.Holdings holdings) {
