@@ -23,6 +23,7 @@ class InterruptedStreamsTest {
     private static final String RING = """
         ringsim: 1
         ring: { datacenters: { dc1: { nodes: 4, num_tokens: 4 } } }
+        model: { stream_resume_timeout: 0s }
         keyspaces:
           shop:
             replication: { class: SimpleStrategy, replication_factor: 3 }

@@ -29,6 +29,11 @@ class FailureOriginsTest {
         return runText(RING.formatted(profile) + "timeline: [" + timeline + "]\nexpect: [" + expectations + "]\n");
     }
 
+    private static RunResult runWithoutSuccessors(String profile, String timeline) {
+        var ring = RING.formatted(profile).replace("model: {", "model: { stream_resume_timeout: 0s,");
+        return runText(ring + "timeline: [" + timeline + "]\n");
+    }
+
     private static RunResult runText(String text) {
         var scenario = ScenarioReader.read(Source.of("s.yaml", text), Path.of("."), List.of(), new Problems());
         return new RingRunner().run(scenario, 42, RunListener.SILENT);
@@ -54,11 +59,13 @@ class FailureOriginsTest {
     void aDroppedMessageIsNamedWithItsStepAndARetryOvercomesIt(String profile, String type, String headline) {
         var fault = "{ at: 500ms, name: drop, fault: loss, message: " + type + ", to: n5, next: 1 }, ";
 
-        var failed = run(profile, fault + bootstrap(""), "");
+        var failed = runWithoutSuccessors(profile, fault + bootstrap(""));
 
         assertThat(failed.summary()).matches("bootstrap n5 failed: step drop \\(loss\\) " + headline);
         assertThat(failed.remedy()).contains("add retry: 30s to bootstrap n5");
-        assertThat(run(profile, fault + bootstrap(", retry: 30s"), "").reason()).isEmpty();
+        assertThat(runWithoutSuccessors(profile, fault + bootstrap(", retry: 30s"))
+                        .reason())
+                .isEmpty();
     }
 
     @ParameterizedTest
