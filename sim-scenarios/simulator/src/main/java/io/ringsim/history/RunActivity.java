@@ -36,7 +36,8 @@ public final class RunActivity {
      *
      * @param operation the index of its operation in {@link #operations}, or -1 if there is none
      * @param id the {@link #sessionId}; empty until the session has ended, or if it has no operation
-     * @param start has no files, and the time of the end, if the session failed before it was prepared
+     * @param start if the session failed before it was prepared, has the time of the end, no bytes, and the files of its
+     *     predecessor, if any
      * @param curve the progress, as alternating times (milliseconds) and byte counts
      * @param files the logged files; empty until the session has ended
      */
@@ -184,16 +185,21 @@ public final class RunActivity {
             if (end.state() != SessionEnded.State.FAILED) {
                 return;
             }
+            var predecessor = sessions.reversed().stream()
+                    .map(Session::start)
+                    .filter(each -> each.attempt() < end.attempt()
+                            && key.equals(new SessionKey(each.plan(), each.node(), each.peer())))
+                    .findFirst();
             var start = new SessionPrepared(
                     end.at(),
                     end.node(),
                     end.operation(),
                     end.plan(),
                     end.peer(),
-                    0,
-                    0,
-                    0,
-                    0,
+                    predecessor.map(SessionPrepared::filesToSend).orElse(0),
+                    /* bytesToSend= */ 0,
+                    predecessor.map(SessionPrepared::filesToReceive).orElse(0),
+                    /* bytesToReceive= */ 0,
                     end.operationId(),
                     end.attempt(),
                     /* bytesReused= */ 0);
@@ -213,11 +219,12 @@ public final class RunActivity {
     /** Returns the curve that the end of a session reports, or else a straight line from its start to its end. */
     private static List<Long> curveOf(SessionPrepared start, SessionEnded end) {
         // The bytes of the end include repeats.
-        long progressBytes =
-                Math.min(end.bytesSent() + end.bytesReceived(), start.bytesToSend() + start.bytesToReceive());
+        long progressBytes = Math.min(
+                start.bytesReused() + end.bytesSent() + end.bytesReceived(),
+                start.bytesToSend() + start.bytesToReceive());
         boolean hasValidCurve = !end.curve().isEmpty() && end.curve().size() % 2 == 0;
         if (!hasValidCurve) {
-            return List.of(start.at().toMillis(), 0L, end.at().toMillis(), progressBytes);
+            return List.of(start.at().toMillis(), start.bytesReused(), end.at().toMillis(), progressBytes);
         }
         if (end.state() != SessionEnded.State.STREAMING) {
             return end.curve();

@@ -331,7 +331,8 @@ public sealed interface RunEvent {
             String sstable,
             long bytes,
             int attempts,
-            SessionRecord.Outcome outcome)
+            SessionRecord.Outcome outcome,
+            @ZeroIfAbsent long bytesReused)
             implements OfNode {
         /** Returns whether the file has reached the receiver's disk at its first attempt. */
         public boolean isUneventful() {

@@ -182,7 +182,8 @@ public final class SessionLog implements NetworkObserver {
                         file.sstable(),
                         file.bytes(),
                         file.attempts(),
-                        file.outcome());
+                        file.outcome(),
+                        file.reusedBytes());
                 uneventfulCount += event.isUneventful() ? 1 : 0;
                 if (!event.isUneventful() || uneventfulCount <= MAX_FILES_LOGGED) {
                     events.accept(event);

@@ -54,11 +54,14 @@ final class Headline {
     private static Element nextSteps(StoredRun stored) {
         var list = element("dl", "answer");
         var troubled = PlayedSessions.troubled(stored);
+        var successors = StreamTable.successors(stored.result());
+        boolean hasPassed = stored.result().outcome() == RunResult.Verdict.PASSED;
         for (var session : troubled.stream().limit(NAMED_SESSIONS_MAX).toList()) {
             var end = session.end().orElseThrow();
             var text = " " + PlayedSessions.sender(session) + " \u2192 " + PlayedSessions.receiver(session) + " "
-                    + PlayedSessions.describeOutcome(session);
-            var style = end.state() == RunEvent.SessionEnded.State.COMPLETE ? "" : "warning";
+                    + PlayedSessions.describeOutcome(session, successors);
+            boolean isHarmless = hasPassed && successors.containsKey(session.id());
+            var style = end.state() == RunEvent.SessionEnded.State.COMPLETE || isHarmless ? "" : "warning";
             list = list.add(
                     element("dt").text("Session"),
                     element("dd", style)
@@ -155,10 +158,16 @@ final class Headline {
         long streamedBytes = stored.recording().sessions().stream()
                 .mapToLong(PlayedSessions::carriedBytes)
                 .sum();
-        return element("dl", "num")
+        var facts = element("dl", "num")
                 .add(fact("Seed", element("dd").text(run.seed())))
                 .add(fact("Virtual time", element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
                 .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(streamedBytes))));
+        // The data moved is what has arrived. A sender also counts what was in flight when its session broke.
+        long lostBytes =
+                streamedBytes - Math.round(run.metrics().getOrDefault("streamed_bytes", (double) streamedBytes));
+        return lostBytes > 0 && !StreamTable.successors(run).isEmpty()
+                ? facts.add(fact("Of that, not received", element("dd").text(Amounts.bytes(lostBytes))))
+                : facts;
     }
 
     private static List<Element> overviewTables(RunResult run) {

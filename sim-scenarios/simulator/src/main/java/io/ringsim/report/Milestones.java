@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -42,6 +43,8 @@ final class Milestones {
         SESSION_END,
         COMPLETION,
         FAULT,
+        /** The failure of a session that a successor continues. */
+        BREAK,
         FAILURE,
         START,
         CONSEQUENCE,
@@ -53,12 +56,14 @@ final class Milestones {
     private final StoredRun stored;
     private final RunResult run;
     private final Recording recording;
+    private final Map<String, String> successors;
     private final List<Entry> entries = new ArrayList<>();
 
     private Milestones(StoredRun stored) {
         this.stored = stored;
         this.run = stored.result();
         this.recording = stored.recording();
+        this.successors = StreamTable.successors(run);
     }
 
     /** Returns the milestones in time order. Those of a live run have no verdict. */
@@ -198,10 +203,13 @@ final class Milestones {
         }
     }
 
-    /** Adds the sessions of a stream plan, when those that began together are all prepared, but before one of them ends. */
+    /**
+     * Adds the sessions of a stream plan, when those that began together are all prepared, but before one of them ends. A
+     * successor has a milestone of its own.
+     */
     private void addPlan(List<Session> sessions) {
         var streaming = sessions.stream()
-                .filter(session -> PlayedSessions.totalBytes(session) > 0)
+                .filter(session -> session.start().attempt() == 0 && PlayedSessions.bytesToCarry(session) > 0)
                 .toList();
         if (streaming.isEmpty()) {
             return;
@@ -214,7 +222,7 @@ final class Milestones {
         var receivers =
                 new TreeSet<>(first.stream().map(PlayedSessions::receiver).toList());
         var bytes = Amounts.bytes(
-                first.stream().mapToLong(PlayedSessions::totalBytes).sum());
+                first.stream().mapToLong(PlayedSessions::bytesToCarry).sum());
         var verb = senders.size() > 1 ? " stream " : " streams ";
         var title = Collections.disjoint(senders, receivers)
                 ? Prose.list(senders) + verb + bytes + " to " + Prose.list(receivers)
@@ -247,13 +255,9 @@ final class Milestones {
         if (start.bytesReused() > 0 || (start.attempt() > 0 && PlayedSessions.totalBytes(session) > 0)) {
             var text = to + " has kept " + Amounts.bytes(start.bytesReused()) + " of "
                     + Amounts.bytes(PlayedSessions.totalBytes(session));
-            add(
-                    start.at(),
-                    Order.CONSEQUENCE,
-                    Tone.PLAIN,
-                    "A new stream from " + from + " to " + to + " continues",
-                    text,
-                    index);
+            var title = from + " continues its stream to " + to + " with the remaining "
+                    + Amounts.bytes(PlayedSessions.bytesToCarry(session));
+            add(start.at(), Order.CONSEQUENCE, Tone.PLAIN, title, text, index);
         }
         if (session.end().isEmpty()) {
             return;
@@ -262,7 +266,8 @@ final class Milestones {
         boolean isListed = recording.sessions().size() <= LISTED_SESSIONS_MAX;
         if (end.state() == State.FAILED) {
             var title = "The stream from " + from + " to " + to + " fails";
-            add(end.at(), Order.SESSION_END, Tone.FAULT, title, PlayedSessions.describeFailedProgress(session), index);
+            var order = successors.containsKey(session.id()) ? Order.BREAK : Order.SESSION_END;
+            add(end.at(), order, Tone.FAULT, title, PlayedSessions.describeFailedProgress(session), index);
         } else if (isListed) {
             var title = end.state() == State.COMPLETE
                     ? from + " has streamed all " + Amounts.bytes(session.transferredBytes()) + " to " + to

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the stream sessions of a run: their outcomes, their messages, and their files. */
 final class PlayedSessions {
@@ -31,11 +32,15 @@ final class PlayedSessions {
     private final StoredRun stored;
     private final List<PlayedFaults.Fault> faults;
     private final Map<Recording.Link, List<RunEvent.FaultHit>> hits;
+    private final Map<String, String> successors;
+    private final Map<String, List<Session>> sessionsById;
 
     private PlayedSessions(StoredRun stored, List<PlayedFaults.Fault> faults) {
         this.stored = stored;
         this.faults = faults;
         this.hits = Groups.groupBy(stored.recording().hits(), Recording.Link::of);
+        this.successors = StreamTable.successors(stored.result());
+        this.sessionsById = Groups.groupBy(stored.recording().sessions(), Session::id);
     }
 
     static List<Play.PlayedSession> of(StoredRun stored, List<PlayedFaults.Fault> faults) {
@@ -47,7 +52,8 @@ final class PlayedSessions {
     /** Returns the end that sends more data. */
     static NodeId sender(Session session) {
         var start = session.start();
-        return start.bytesToReceive() >= start.bytesToSend() ? start.peer() : start.node();
+        boolean onlySends = start.filesToSend() > 0 && start.filesToReceive() == 0;
+        return onlySends || start.bytesToSend() > start.bytesToReceive() ? start.node() : start.peer();
     }
 
     static NodeId receiver(Session session) {
@@ -57,6 +63,11 @@ final class PlayedSessions {
 
     static long totalBytes(Session session) {
         return Math.max(session.start().bytesToReceive() + session.start().bytesToSend(), session.transferredBytes());
+    }
+
+    /** Returns the part of the total that the receiver does not have from earlier sessions. */
+    static long bytesToCarry(Session session) {
+        return totalBytes(session) - session.start().bytesReused();
     }
 
     /** Returns the bytes that the session has carried, with its repeats, as {@code streams.csv} counts them. */
@@ -115,8 +126,12 @@ final class PlayedSessions {
                 + Amounts.bytes(totalBytes(session));
     }
 
-    /** Returns how a session has ended: {@code completed at 31s, with 1 retry: shop.orders file 0, SSTable 3}. */
-    static String describeOutcome(Session session) {
+    /**
+     * Returns how a session has ended: {@code completed at 31s, with 1 retry: shop.orders file 0, SSTable 3}.
+     *
+     * @param successors see {@link StreamTable#successors}
+     */
+    static String describeOutcome(Session session, Map<String, String> successors) {
         if (session.end().isEmpty()) {
             return "is streaming, at " + describeProgress(session);
         }
@@ -134,12 +149,26 @@ final class PlayedSessions {
         var retries = "; " + end.retries() + (end.retries() == 1 ? " retry" : " retries");
         var files = repeated.isEmpty() ? "" : ", of " + repeated.get(0);
         var others = repeated.size() > 1 ? " and " + Amounts.count(repeated.size() - 1L, "other file") : "";
-        var continues = end.attempt() == 0 ? "" : "; attempt " + (end.attempt() + 1);
-        var reused = end.bytesReused() == 0
-                ? ""
-                : "; reused " + Amounts.bytes(end.bytesReused()) + ", with "
-                        + Amounts.count(end.filesReused(), "whole file");
-        return outcome + continues + reused + (end.retries() == 0 ? "" : retries + files + others);
+        var predecessor = successors.entrySet().stream()
+                .filter(link -> link.getValue().equals(session.id()))
+                .map(link -> ", continues " + link.getKey())
+                .collect(Collectors.joining());
+        var attempt = end.attempt() == 0 ? "" : "; attempt " + (end.attempt() + 1) + predecessor;
+        var successor = successors.containsKey(session.id()) ? "; continued by " + successors.get(session.id()) : "";
+        return outcome
+                + attempt
+                + describeReuse(session)
+                + (end.retries() == 0 ? "" : retries + files + others)
+                + successor;
+    }
+
+    /** Returns {@code ; reused 314 KiB, with 2 whole files}, or an empty string. */
+    private static String describeReuse(Session session) {
+        return session.end()
+                .filter(end -> end.bytesReused() > 0)
+                .map(end -> "; reused " + Amounts.bytes(end.bytesReused()) + ", with "
+                        + Amounts.count(end.filesReused(), "whole file"))
+                .orElse("");
     }
 
     /**
@@ -176,6 +205,10 @@ final class PlayedSessions {
         int limit = Math.max(
                 FILES_PER_SESSION_MIN, FILES_MAX / stored.recording().sessions().size());
         var files = files(session, ownHits, limit);
+        // A sender does not know how much of its last file has arrived. The successor finds that out.
+        long progress = Math.max(session.transferredBytes(), keptBytes(session));
+        var curve = new ArrayList<>(session.curve());
+        curve.set(curve.size() - 1, Math.min(progress, totalBytes(session)));
         return new Play.PlayedSession(
                 session.id(),
                 session.operation(),
@@ -185,15 +218,23 @@ final class PlayedSessions {
                 // An open session is still active in the last millisecond of the run.
                 end + (state(session) == State.STREAMING ? 1 : 0),
                 totalBytes(session),
-                Math.max(0, carriedBytes(session) + start.bytesReused() - session.transferredBytes()),
+                Math.max(0, carriedBytes(session) + start.bytesReused() - curve.getLast()),
                 start.bytesReused(),
                 start.attempt(),
                 state(session),
-                describeOutcome(session),
-                session.curve(),
+                describeOutcome(session, successors),
+                curve,
                 talk(session),
                 files,
                 describeFiles(session, files.size()));
+    }
+
+    /** Returns what the next successor that was prepared has reused, or 0. */
+    private long keptBytes(Session session) {
+        return Stream.ofNullable(successors.get(session.id()))
+                .flatMap(id -> sessionsById.getOrDefault(id, List.of()).stream())
+                .mapToLong(next -> totalBytes(next) > 0 ? next.start().bytesReused() : keptBytes(next))
+                .sum();
     }
 
     /** Returns the first files, all eventful ones, and those whose announcement was lost, of which a receiver has no record. */
@@ -215,7 +256,7 @@ final class PlayedSessions {
                         file.sstable(),
                         file.bytes(),
                         file.attempts(),
-                        outcome,
+                        outcome + describeReuse(file),
                         describe(touches)));
             }
         }
@@ -230,6 +271,13 @@ final class PlayedSessions {
                         "lost",
                         describe(touches)))));
         return files;
+    }
+
+    private static String describeReuse(RunEvent.FileEnded file) {
+        if (file.bytesReused() == 0) {
+            return "";
+        }
+        return file.bytesReused() == file.bytes() ? ", reused" : ", " + Amounts.bytes(file.bytesReused()) + " reused";
     }
 
     private static Optional<RunEvent.FaultHit> findLostAnnouncement(List<RunEvent.FaultHit> hits) {
@@ -266,7 +314,8 @@ final class PlayedSessions {
         }
         var failure = session.end().map(RunEvent.SessionEnded::failure).orElse("");
         for (var message : stored.recording().messagesOf(session)) {
-            rows.add(row(message, failure));
+            boolean isOffer = message.isPrepare() && message.from().equals(sender(session));
+            rows.add(row(message, failure, isOffer ? describeReuse(session) : ""));
         }
         session.end()
                 .filter(end -> end.state() == State.FAILED)
@@ -276,9 +325,9 @@ final class PlayedSessions {
     }
 
     /** Returns the row of a message. It omits a reason that the note on the session's failure has too. */
-    private static Play.Talk row(Recording.SessionMessage message, String failure) {
+    private static Play.Talk row(Recording.SessionMessage message, String failure, String suffix) {
         boolean repeatsFailure = message.isFailure() && failure.contains(message.text());
-        var label = repeatsFailure ? message.message() : message.label();
+        var label = repeatsFailure ? message.message() : message.label() + suffix;
         var from = message.from().value();
         var plain = message.isFile() ? Play.Talk.Style.FILE : Play.Talk.Style.PLAIN;
         return switch (message.fate()) {

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
+import java.util.stream.Collectors;
 
 /**
  * The stream sessions of a run, for the report and {@code streams.csv}. The file has the column names of Cassandra's
@@ -66,6 +68,13 @@ public final class StreamTable {
 
     static String csv(RunResult run) {
         return Csv.of(table(run));
+    }
+
+    /** Returns the id of each session's successor, by the id of the session. */
+    static Map<String, String> successors(RunResult run) {
+        return rows(run).stream()
+                .filter(row -> !row.continues.isEmpty())
+                .collect(Collectors.toMap(Row::continues, Row::id));
     }
 
     private static List<Row> rows(RunResult run) {

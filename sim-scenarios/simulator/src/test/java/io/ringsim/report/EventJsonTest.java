@@ -149,7 +149,7 @@ class EventJsonTest {
                         "'kind':'message','node':'n3','file':'a.b file 0, SSTable 3','message':'Retry','plan':'p','retries':'1','to':'n1'",
                         "n3 asks n1 to resend a.b file 0, SSTable 3"),
                 new Example(
-                        new RunEvent.FileEnded(AT, N3, N1, "a.b", 0, "3", 1_024, 2, SessionRecord.Outcome.VISIBLE),
+                        new RunEvent.FileEnded(AT, N3, N1, "a.b", 0, "3", 1_024, 2, SessionRecord.Outcome.VISIBLE, 0),
                         "'kind':'file','node':'n3','attempts':'2','bytes':'1024','outcome':'VISIBLE','sender':'n1','sstable':'3','table':'a.b'",
                         "n3 file (attempts 2, bytes 1 KiB, outcome VISIBLE, sender n1, sstable 3, table a.b)"),
                 new Example(

@@ -47,7 +47,7 @@ class MilestonesTest {
         var at = ofSeconds(2);
         var outcomes = List.of(DURABLE, TRANSFERRED, TRANSFERRED, RETRY_REQUESTED);
         var files = outcomes.stream()
-                .map(outcome -> new RunEvent.FileEnded(at, N1, N1, "ks.t", 0, "1", 1024, 1, outcome))
+                .map(outcome -> new RunEvent.FileEnded(at, N1, N1, "ks.t", 0, "1", 1024, 1, outcome, 0))
                 .toList();
         var start = new RunEvent.SessionPrepared(at, N1, "move", "p", n2, 4, 4096, 4, 4096, 1, 0, 0);
         var session = new RunActivity.Session(0, "", start, Optional.empty(), List.of(0L, 0L), files);

@@ -36,6 +36,11 @@
   check('ranges are pending as long as the record says', [0, 1500, 5000].map(t => $run.ringAt(run, t).pending), [[], [[128 << 16, 192 << 16, 3]], []]);
   const moving = $run.readRun({ ...raw, states: [[1000, 'b', 'MOVING'], [2000, 'b', 'NORMAL', token(32)]] });
   check('a moved node has new tokens', [0, 1500, 2500].map(t => $run.ringAt(moving, t).entries[1][0] >> 16), [64, 64, 32]);
+  const attempts = [[1000, 2000, 0, 'failed'], [3000, 4000, 40, 'complete']].map(([start, end, reused, state], attempt) => (
+    { op: 0, from: 'a', to: 'd', start, end, bytes: 100, reused, attempt, state, curve: [start, reused, end, attempt ? 100 : 40] }));
+  const resumed = $run.readRun({ ...raw, sessions: attempts });
+  check('a successor takes over the progress and the total of its predecessor',
+    [1500, 3500].map(t => $run.operationSessions(resumed, t).map(s => [$run.progress(s, t), s.bytes])), [[[20, 100]], [[70, 100]]]);
   const view = { run, side: 500 };
   const places = run.nodes.map((_, i) => $layout.positionOf(run, i, $layout.geometryOf(view)));
   check('a click selects the node at that point', places.map(place => $layout.nodeAt(view, ...place)), [0, 1, 2, 3]);

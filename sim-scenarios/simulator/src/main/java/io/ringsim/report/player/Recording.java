@@ -136,6 +136,10 @@ public record Recording(
             return message.equals("File");
         }
 
+        public boolean isPrepare() {
+            return message.equals("Prepare");
+        }
+
         /** Returns whether the message reports that its session has failed. */
         public boolean isFailure() {
             return message.equals("SessionFailed");

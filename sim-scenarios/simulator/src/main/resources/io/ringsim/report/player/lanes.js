@@ -1,5 +1,5 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { moved } from './run.js';
+import { progress } from './run.js';
 
 /** Draws faults, operations and streams on a shared time axis, as SVG. */
 
@@ -185,7 +185,7 @@ function addSession(lanes, s, next, thin) {
     points.push(`${lanes.x(s.curve[k]).toFixed(1)},${(foot - height * share).toFixed(1)}`);
   }
   const isFailed = s.state === 'failed';
-  const label = s.state === 'complete' ? size(s.bytes) : `${isFailed ? '✖ ' : ''}${size(moved(s, s.end))} of ${size(s.bytes)}`;
+  const label = s.state === 'complete' ? size(s.bytes) : `${isFailed ? '✖ ' : ''}${size(progress(s, s.end))} of ${size(s.bytes)}`;
   const about = `${s.id} ${pairOf(s)} ${s.outcome}`;
   lanes.out.push(`<g class="bar" data-session="${s.place}"><title>${escape(about)}</title>`
     + `<rect x="${x}" y="${y}" width="${w}" height="${height}" fill="${colour}" opacity=".25"/>`

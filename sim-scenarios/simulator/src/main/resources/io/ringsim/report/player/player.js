@@ -1,5 +1,5 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { isGone, movedInAll, moved, readRun, ringAt, operationSessions } from './run.js';
+import { isGone, movedInAll, progress, readRun, ringAt, operationSessions } from './run.js';
 import { parseTime, readAddress, writeAddress } from './address.js';
 import { pagePaint } from './colours.js';
 import { axisOf } from './axis.js';
@@ -153,7 +153,7 @@ function show(t, milestone = -1, moving = false) {
 function amount() {
   const streams = operationSessions(run, now);
   if (streams.length) {
-    return `${size(sum(streams, s => moved(s, now)))} of ${size(sum(streams, s => s.bytes))}`;
+    return `${size(sum(streams, s => progress(s, now)))} of ${size(sum(streams, s => s.bytes))}`;
   }
   const discarded = sum(run.sessions.filter(s => s.end <= now), s => s.discarded);
   return movedInAll(run, now) + discarded ? `${size(movedInAll(run, now) + discarded)} streamed${discarded ? `, ${size(discarded)} of it discarded` : ''}` : '';

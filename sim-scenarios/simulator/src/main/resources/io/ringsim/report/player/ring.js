@@ -1,5 +1,5 @@
 import { clamp, list, size, sum } from './format.js';
-import { downAt, isCut, isMember, activeFaults, moved, running, operationSessions, ringAt, sampleAt } from './run.js';
+import { downAt, isCut, isMember, activeFaults, progress, running, operationSessions, ringAt, sampleAt } from './run.js';
 import { TAU, geometryOf, onCircle, layoutOf, angleBetween } from './layout.js';
 import { write, writeAlong } from './shapes.js';
 import { drawCut, drawStream, fillsMiddle, separates, pathsOf } from './streams.js';
@@ -123,7 +123,7 @@ function drawMiddle(pen, { run, t, side, paint }, ring, streams, g) {
   const stored = sum(run.nodes, node => isMember(ring.states[run.index.get(node.id)]) ? sampleAt(node.load, t)[1] ?? 0 : 0);
   const all = operationSessions(run, t);
   const [large, small] = streams.length
-    ? [size(sum(all, stream => moved(stream, t))), `of ${size(sum(all, stream => stream.bytes))}`]
+    ? [size(sum(all, stream => progress(stream, t))), `of ${size(sum(all, stream => stream.bytes))}`]
     : [`${members.toLocaleString('en')} nodes`, size(stored)];
   const under = streams.length ? paint.panel : '';
   write(pen, large, g.c, g.c - side / 50, clamp(side / 23, 14, 22), 650, paint.ink, under);

@@ -42,6 +42,8 @@ export function interpolate(curve, t) {
   return curve[2 * low + 1] + (curve[2 * high + 1] - curve[2 * low + 1]) * share;
 }
 
+/** Returns how much of a session is done, with the bytes that it has reused. */
+export const progress = (session, t) => t < session.start ? 0 : interpolate(session.curve, t);
 export const moved = (session, t) => Math.max(0, interpolate(session.curve, t) - session.reused);
 export const movedInAll = (run, t) => sum(run.sessions, session => moved(session, t));
 export const running = (run, t) => run.sessions.filter(session => session.start <= t && t < session.end);
@@ -102,7 +104,14 @@ export const isGone = state => state === 'ABSENT' || state === 'LEFT';
 export function operationSessions(run, t) {
   const active = running(run, t);
   const operations = new Set(active.map(session => session.op).filter(op => op >= 0));
-  return operations.size ? run.sessions.filter(session => operations.has(session.op) || active.includes(session)) : active;
+  return operations.size ? latestAttempts(run.sessions.filter(session => operations.has(session.op) || active.includes(session)), t) : active;
+}
+
+/** Returns the sessions that count at a time. A successor takes the place of its predecessors once it is prepared. */
+function latestAttempts(sessions, t) {
+  const successors = sessions.filter(s => s.attempt && s.bytes && s.start <= t);
+  const isReplaced = s => s.state === 'failed' && successors.some(next => next.from === s.from && next.to === s.to && next.attempt > s.attempt && next.start >= s.end);
+  return sessions.filter(s => (!s.attempt || s.start <= t) && !isReplaced(s));
 }
 
 /** Returns whether an interval has streaming or client requests. For a run that has neither, returns whether an operation is running. */

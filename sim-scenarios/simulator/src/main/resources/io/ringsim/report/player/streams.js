@@ -1,5 +1,5 @@
 import { clamp } from './format.js';
-import { moved } from './run.js';
+import { progress } from './run.js';
 import { TAU, onCircle, positionOf, layoutOf, angleBetween } from './layout.js';
 import { circle, stroke } from './shapes.js';
 
@@ -62,7 +62,7 @@ export const separates = (cut, stream) => cut.a.includes(stream.from) && cut.b.i
 
 export function drawStream(pen, { run, t, paint }, stream, path, width, flows) {
   const colour = paint.hue(run, run.index.get(stream.from));
-  const share = clamp(moved(stream, t) / (stream.bytes || 1), .002, 1);
+  const share = clamp(progress(stream, t) / (stream.bytes || 1), .002, 1);
   stroke(pen, path, 0, 1, width, colour, .25);
   stroke(pen, path, 0, share, width, colour);
   for (let k = 0; flows && k < 7; k++) {
