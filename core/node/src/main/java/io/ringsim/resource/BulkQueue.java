@@ -43,11 +43,12 @@ final class BulkQueue {
         long begin = Math.max(now, servers.stalledUntil());
         fifoEnd += (long) ((capacity.pacedNanos(now) - queuedPacedNanos) / share);
         queuedPacedNanos = capacity.pacedNanos(now);
-        boolean isIdle = ends.isEmpty() && capacity.transfers() == 0;
-        fifoEnd = servers.endOf(isIdle ? begin : Math.max(begin, fifoEnd), (long) duration);
+        // Short work has overtaken work whose end was already fixed. The time that it took is still owed.
+        boolean isOwing = ends.isEmpty() && capacity.transfers() == 0 && fifoEnd > begin;
+        fifoEnd = servers.endOf(Math.max(begin, fifoEnd), (long) duration);
 
         // Short work shares the resource with long work, instead of waiting for its end.
-        double sharers = (ends.size() + 1) * capacity.slowdown(now);
+        double sharers = (ends.size() + (isOwing ? 2 : 1)) * capacity.slowdown(now);
         long endIfShared = servers.endOf(begin, (long) (duration * sharers));
         long endOnOneServer = servers.endOf(begin, cost);
         long end = Math.max(Math.min(fifoEnd, endIfShared), endOnOneServer);
@@ -77,6 +78,7 @@ final class BulkQueue {
 
     void clear() {
         ends.clear();
+        fifoEnd = 0;
         busyUntil = 0;
     }
 }

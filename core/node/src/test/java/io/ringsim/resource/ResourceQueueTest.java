@@ -146,6 +146,21 @@ class ResourceQueueTest {
     }
 
     @Test
+    void twoStreamsWithDifferentChunksTogetherGetNoMoreThanTheCapacity() {
+        var queue = queue(1);
+        long[] costs = {2 * SECOND, SECOND};
+        long[] ends = {0, 0};
+        long work = 0;
+        while (work < 1000 * SECOND) {
+            int next = ends[0] <= ends[1] ? 0 : 1;
+            ends[next] = queue.submitBulk(ends[next], costs[next]);
+            work += costs[next];
+        }
+
+        assertThat(Math.max(ends[0], ends[1])).isCloseTo(work, withinPercentage(1));
+    }
+
+    @Test
     void overloadBuildsABoundedBacklogThatDrainsAfterwards() {
         var queue = loaded(1, CONSTANT, 1.5);
 
