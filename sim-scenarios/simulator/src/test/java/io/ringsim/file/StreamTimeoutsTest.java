@@ -40,18 +40,22 @@ class StreamTimeoutsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ringsim | 10m | 10 | no content transferred for 10m (streaming_socket_timeout)
-            ringsim | 17m | 17 | no content transferred for 17m (streaming_socket_timeout)
-            ringsim | 1m  | 10 | for 10m (streaming_socket_timeout is 1m, but a live peer gets at least 10m)
-            2.1     | 7m  | 7  | no message received for 7m (streaming_socket_timeout)
+            10m | 10 | no content transferred for 10m (streaming_socket_timeout)
+            17m | 17 | no content transferred for 17m (streaming_socket_timeout)
+            1m  | 10 | for 10m (streaming_socket_timeout is 1m, but a live peer gets at least 10m)
             """)
-    void aLostAcknowledgementFailsTheSessionOnTime(String profile, String timeout, int minutes, String reason) {
-        var operation = run(
-                "fault: loss, message: RECEIVED, next: 1",
-                "profile=" + profile,
-                "model.streaming_socket_timeout=" + timeout);
+    void aStuckReceiverFailsTheSessionOnTime(String timeout, int minutes, String reason) {
+        var operation = run("fault: stuck-disk, node: n2, for: 1h", "model.streaming_socket_timeout=" + timeout);
 
         assertFailsAfter(operation, minutes, reason);
+    }
+
+    @Test
+    void withoutNumberedMessagesALostAcknowledgementFailsTheSessionOnTime() {
+        var operation =
+                run("fault: loss, message: RECEIVED, next: 1", "profile=2.1", "model.streaming_socket_timeout=7m");
+
+        assertFailsAfter(operation, 7, "no message received for 7m (streaming_socket_timeout)");
     }
 
     @ParameterizedTest
@@ -78,7 +82,9 @@ class StreamTimeoutsTest {
 
     @Test
     void oneLostMessageIsNotDescribedAsAMissingConnection() {
-        var failure = run("fault: loss, message: FILE, next: 1").failure().orElseThrow();
+        var failure = run("fault: loss, message: FILE, next: 1", "model.stream_resume_timeout=0s")
+                .failure()
+                .orElseThrow();
 
         assertThat(FailedOperation.describe(failure)).isEqualTo("communication failed between n2 and n1");
         assertThat(failure.reason()).contains("a message from n1 was lost");

@@ -45,7 +45,8 @@ class BackpressureRunTest {
     @Test
     void aSenderWithTooMuchCreditFailsTheCheck() {
         var run = run(
-                "timeline=[{ at: 0s, fault: duplicate, message: CREDIT, for: 1m }, { at: 1s, do: bootstrap, node: n2 }]");
+                "profile=4.1", // profile ringsim drops a repeated message
+                "timeline=[{ at: 0s, fault: duplicate, message: CREDIT, for: 5m }, { at: 1s, do: bootstrap, node: n2 }]");
 
         assertThat(run.failure().orElseThrow().kind()).isEqualTo(ViolationKind.WINDOW_EXCEEDED);
     }
