@@ -7,6 +7,7 @@ import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.storage.KeptDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class DataChannelFaultsTest {
 
     private boolean hasPartialFile() {
         try {
-            return hosts.disk(2, new NodeId("host2-1")).list("data/shop/orders").stream()
+            return hosts.disk(2, new NodeId("host2-1")).list(KeptDirectory.PATH).stream()
                     .anyMatch(name -> name.endsWith("Data.db.tmp"));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

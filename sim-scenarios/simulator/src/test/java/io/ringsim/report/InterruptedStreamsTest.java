@@ -66,7 +66,8 @@ class InterruptedStreamsTest {
     @Test
     void theStallOfAnEarlierAttemptIsTheFirstLimit() {
         var run = run(
-                "{ at: 0s, fault: loss, message: RECEIVED, next: 1 }",
+                "{ at: 0s, fault: loss, message: COMPLETE, to: n4, next: 1 }",
+                "{ at: 0s, fault: loss, message: KEEP_ALIVE, for: 1m }", // so that no probe reveals the loss
                 "{ at: 1s, do: decommission, node: n4, retry: 10s }");
 
         var whole = OperationLimits.slowestOperation(run).orElseThrow();

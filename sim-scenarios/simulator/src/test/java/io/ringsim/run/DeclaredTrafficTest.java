@@ -477,10 +477,9 @@ class DeclaredTrafficTest {
     @Test
     void theBytesOfACrashedReceiverCount() {
         var join = "{ at: 1s, do: bootstrap, node: n5, retry: 5s }";
-        var plain = run("data_per_node: 1GiB", join);
-        var crashed = run(
-                "data_per_node: 1GiB",
-                join + ", { when: n5 has received 50%, fault: crash, node: n5, restart_after: 5s }");
+        var table = "data_per_node: 1GiB, sstables: 1"; // so that no file is complete, and kept
+        var plain = run(table, join);
+        var crashed = run(table, join + ", { when: n5 has received 50%, fault: crash, node: n5, restart_after: 5s }");
 
         assertThat(metric(crashed, "streamed_bytes"))
                 .isCloseTo(1.5 * metric(plain, "streamed_bytes"), withinPercentage(5))

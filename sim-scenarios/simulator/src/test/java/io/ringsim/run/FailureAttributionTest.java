@@ -34,7 +34,7 @@ class FailureAttributionTest {
               shop:
                 replication: { class: SimpleStrategy, replication_factor: 3 }
                 tables: { orders: { rows: 60, row: 1KiB }, items: { rows: 60, row: 1KiB } }
-            model: { stream_throughput_outbound: 6KiB/s }
+            model: { stream_throughput_outbound: 6KiB/s, stream_resume_timeout: 0s }
             timeline:
               - { at: 1s, fault: %s, node: n5 }
               - { at: 30s, do: %s }

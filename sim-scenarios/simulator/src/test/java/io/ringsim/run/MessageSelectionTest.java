@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MessageSelectionTest implements RunListener {
     private static final String SIZES = "{ data_per_node: 30MiB, sstables: 3 }";
     private static final String ROWS = "{ rows: 150, row: 4KiB }";
+    private static final String NO_SUCCESSORS = "model.stream_resume_timeout=0s";
 
     private final List<RingInspector> rings = new ArrayList<>();
 
@@ -77,7 +78,7 @@ class MessageSelectionTest implements RunListener {
                 "message: CHUNK, table: shop.orders, offset: 5MiB, next: 1 | CHUNK of file 0 of shop.orders from n1 to n2"
             })
     void aFailedAttemptNamesTheSelectedMessage(String keys, String message) {
-        var run = pass(SIZES, "at: 0s, fault: loss, " + keys);
+        var run = pass(SIZES, "at: 0s, fault: loss, " + keys, NO_SUCCESSORS);
 
         assertThat(run.operations().get(0).reason()).contains("loss dropped " + message);
     }
@@ -130,8 +131,8 @@ class MessageSelectionTest implements RunListener {
 
     @Test
     void aReorderedFileIsOvertakenByItsChunksButADelayedOneIsNot() {
-        var delayed = pass(SIZES, "at: 0s, fault: delay, latency: 1s, message: FILE, next: 1");
-        var reordered = pass(SIZES, "at: 0s, fault: reorder, message: FILE, next: 1");
+        var delayed = pass(SIZES, "at: 0s, fault: delay, latency: 1s, message: FILE, next: 1", NO_SUCCESSORS);
+        var reordered = pass(SIZES, "at: 0s, fault: reorder, message: FILE, next: 1", NO_SUCCESSORS);
 
         assertThat(delayed.operations()).hasSize(1);
         assertThat(reordered.operations().get(0).reason()).contains("reorder delayed FILE of file 0");

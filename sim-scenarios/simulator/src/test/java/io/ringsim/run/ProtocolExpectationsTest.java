@@ -30,7 +30,7 @@ class ProtocolExpectationsTest {
             + "{ at: 1s, name: first, " + SEND
             + " }, { at: 30s, fault: bandwidth, node: n1, rate: 1MiB/s, for: 5s }, { at: 30s, name: second, " + SEND
             + " }, "
-            + "{ at: 30s10ms, fault: kill, node: n2, restart_after: 1m }";
+            + "{ at: 30s10ms, fault: kill, node: n2, restart_after: 5m }";
 
     private static Source source(String timeline, String expectations) {
         return Source.of("s.yaml", RING + "timeline: [" + timeline + "]\nexpect: [" + expectations + "]\n");

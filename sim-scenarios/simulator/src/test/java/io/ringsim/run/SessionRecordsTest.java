@@ -110,7 +110,9 @@ class SessionRecordsTest {
         "PREPARE, n2, the handshake of n1"
     })
     void anOpenEndSaysWhatItWaitsForAndUntilWhen(String lostMessage, String node, String waitsFor) {
-        try (var ring = start("ringsim")) {
+        // Profile ringsim would notice the loss within seconds.
+        try (var ring =
+                builder("2.1").set("model.streaming_socket_timeout", "10m").start()) {
             ring.inject("corrupt-file", "node: n1");
             ring.inject("loss", "message: " + lostMessage);
             ring.operate(stream());

@@ -30,6 +30,10 @@ class SessionMessagesTest {
                 .set("keyspaces.ks.tables.t", "{ data_per_node: 10MiB, sstables: 1 }");
     }
 
+    private static RingBuilder withoutSuccessors(RingBuilder builder) {
+        return builder.set("model.stream_resume_timeout", "0s");
+    }
+
     private static List<SessionMessage> stream(SimulatedRing ring) {
         var messages = new ArrayList<SessionMessage>();
         ring.watchSessions(messages::add);
@@ -85,7 +89,8 @@ class SessionMessagesTest {
 
     @Test
     void aLostFileFailsTheSessionAtBothEndsAndBlamesNeither() {
-        try (var ring = SimulatedRing.ofNodes(3).rows(120, 4000).start()) {
+        try (var ring =
+                withoutSuccessors(SimulatedRing.ofNodes(3).rows(120, 4000)).start()) {
             var messages = new ArrayList<SessionMessage>();
             ring.watchSessions(messages::add);
             ring.inject("loss", "message: FILE, next: 1");
@@ -99,8 +104,9 @@ class SessionMessagesTest {
     }
 
     private static void assertAKilledEndReportsItsOutcome(RingBuilder builder) {
-        try (var ring =
-                builder.set("model.stream_throughput_outbound", "1MiB/s").start()) {
+        try (var ring = withoutSuccessors(builder)
+                .set("model.stream_throughput_outbound", "1MiB/s")
+                .start()) {
             var messages = new ArrayList<SessionMessage>();
             ring.watchSessions(messages::add);
             var stream = ring.operate(StreamRanges.of("n1", "n2", "ks"));

@@ -29,7 +29,7 @@ class ShrinkerTest {
         timeline:
           - { at: 2s, fault: partition, between: [n1, n2], for: 5s }
           - { at: 3s, do: bootstrap, node: n5 }
-          - { when: "n5 streams", fault: crash, node: n3, restart_after: 1m }
+          - { when: "n5 streams", fault: crash, node: n3, restart_after: 5m }
         expect:
           - { views_agree: true }
         """;
