@@ -187,10 +187,12 @@ final class Assessor {
         return hadTimeToDetect(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
     }
 
-    /** Returns whether a replica has missed a removal, and no repair had made up for that when a request began. */
+    /** Returns whether a removal has left a replica incomplete, and no repair had made up for that when a request began. */
     private boolean mayAwaitRepair(NodeId replica, Duration began) {
         if (!ring.mayLackRemovedRanges(replica, began)) {
-            return false;
+            // A removal reports its missing ranges only when it ends, but its receivers record them earlier.
+            return health.mayHaveInheritedDamage(replica)
+                    && ring.damageOf(ring.node(replica)).isPresent();
         }
         boolean hasRepairEndedSince = ring.operations().stream()
                 .filter(operation -> operation.hasRequestType(Repair.class) && operation.hasBegun())

@@ -11,11 +11,13 @@ import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RingObserver;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.SessionRecord;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -134,6 +136,15 @@ public final class RingHealth implements RingObserver {
             case PAUSED -> fault.isOn(node) && lastedUntil(fault, since);
             default -> false;
         });
+    }
+
+    /** Returns whether a removal may have given the node the incomplete ranges of a source whose files a fault has damaged. */
+    boolean mayHaveInheritedDamage(NodeId node) {
+        return ring.operations().stream().anyMatch(removal -> removal.leadsTo(Status.REMOVED) && removal.hasBegun())
+                && ring.streams().records().stream()
+                        .map(SessionRecord::id)
+                        .filter(session -> session.node().equals(node))
+                        .anyMatch(session -> faults.anyMatch(fault -> fault.hadImpactOn(Impact.FILES, session.peer())));
     }
 
     /** Returns whether a fault has affected either direction of a link at or after the given time. */
