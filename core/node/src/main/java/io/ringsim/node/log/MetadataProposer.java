@@ -353,7 +353,10 @@ final class MetadataProposer {
         }
     }
 
-    /** Fails the running task, and also the queued tasks, which would only wait for the same voters again. */
+    /**
+     * Fails the running task, and also the queued tasks, which would only wait for the same voters again. A DECIDE task
+     * remains: a voter confirms nothing while its vote is undecided, so that task may be what the failed one lacked.
+     */
     private void onTimeout() {
         var task = requireNonNull(running);
         var answered =
@@ -362,8 +365,9 @@ final class MetadataProposer {
         var outcome = task.hasProposed() ? task.unknownOutcome(newestEntry().orElseThrow(), answered) : unavailable;
         Probe.PROPOSAL_TIMED_OUT.reachIf(task.hasProposed());
         Probe.MAJORITY_UNAVAILABLE.reachIf(!task.hasProposed());
-        var queued = List.copyOf(queuedTasks);
-        queuedTasks.clear();
+        var queued =
+                queuedTasks.stream().filter(each -> each.kind() != Kind.DECIDE).toList();
+        queuedTasks.removeIf(each -> each.kind() != Kind.DECIDE);
         fail(task, outcome);
         queued.forEach(queuedTask -> queuedTask.onFailure().accept(unavailable));
     }
