@@ -68,10 +68,10 @@ final class FollowUps {
                 : List.<MissingData>of();
         boolean isInterruptedRemoval = operation.wasInterrupted() && removesNode;
         if (isInterruptedRemoval || !missing.isEmpty() || operation.hasEffect(Effect.SKIPS_STREAMING)) {
-            lastStepWithGaps = Optional.of(step);
-            repairReason = "a step with retry makes up for the data that "
-                    + (isInterruptedRemoval ? "the interrupted " : "") + operation + " may not have streamed";
-            operationsWithGaps.add(operation);
+            addGaps(
+                    operation,
+                    step,
+                    (isInterruptedRemoval ? "the interrupted " : "") + operation + " may not have streamed");
         }
         if (operation.kind() == OperationKind.REPAIR && !awaitsExpiredHints && hasOutlastedGcGrace()) {
             awaitsExpiredHints = true;
@@ -86,6 +86,17 @@ final class FollowUps {
                         new Repair(replica, RepairOptions.ALL),
                         "the retried " + operation + " reported missing data"))
                 .toList();
+    }
+
+    /**
+     * Asks for final repairs of the keyspaces of an operation.
+     *
+     * @param gaps what replicas may lack, worded to follow "the data that"
+     */
+    void addGaps(TrackedOperation operation, Step step, String gaps) {
+        lastStepWithGaps = Optional.of(step);
+        repairReason = "a step with retry makes up for the data that " + gaps;
+        operationsWithGaps.add(operation);
     }
 
     private boolean hasOutlastedGcGrace() {

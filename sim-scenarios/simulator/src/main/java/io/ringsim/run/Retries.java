@@ -211,7 +211,11 @@ final class Retries {
             var action = new OperatorAction.Requested(repair);
             var force = acceptsLoss ? " that only force repairs, and the scenario accepts documented losses" : "";
             log.logAddedStep(action.name(), node, "the retried " + attempt + " found a corrupt SSTable" + force);
-            step.awaitRepair(driver.startAddedRepair(action));
+            var added = driver.startAddedRepair(action);
+            step.awaitRepair(added);
+            if (acceptsLoss) {
+                followUps.addGaps(added, step.step(), "the forced " + added + " may have given up");
+            }
         }
     }
 
