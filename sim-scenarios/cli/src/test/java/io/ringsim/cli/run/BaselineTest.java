@@ -210,9 +210,9 @@ class BaselineTest {
     @Test
     void aRaceWithAShortCompactionIsNoiseAndMoreDataIsARegression() {
         String recipe = RECIPES + "/replace-a-dead-node.yaml";
-        run(0, recipe, "base", "--set=keyspaces.shop.tables.orders.row=105B");
+        run(0, recipe, "base", "--set=keyspaces.shop.tables.orders.row=110B");
 
-        assertThat(run(0, recipe, "edited", "--set=keyspaces.shop.tables.orders.row=160B")
+        assertThat(run(0, recipe, "edited", "--set=keyspaces.shop.tables.orders.row=140B")
                         .out())
                 .contains("disk_used.peak is undecided");
         assertThat(run(1, recipe, "larger", "--set=keyspaces.archive.tables.events.data_per_node=20MiB")

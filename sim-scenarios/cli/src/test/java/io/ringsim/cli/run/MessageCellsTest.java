@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class MessageCellsTest {
     private static final String RECEIVED = "RECEIVED of file 0 of shop.orders from n2 to n1";
+    private static final String FILE = "FILE of file 0 of shop.orders from n1 to n2";
     private static final String PREPARE = "PREPARE from n1 to n2";
 
     private Path out = Path.of("");
@@ -75,30 +76,37 @@ class MessageCellsTest {
     }
 
     @Test
-    void aLostReceivedCostsATimeoutAndTheFileAndStandsOut() {
-        var lost = trial("loss", RECEIVED);
-        var cost = lost.cost().orElseThrow();
+    void aLostReceivedCostsABackoffAndNoBytes() {
+        var cost = trial("loss", RECEIVED).cost().orElseThrow();
+
+        assertThat(cost.time()).isCloseTo(Duration.ofSeconds(1), Duration.ofMillis(50));
+        assertThat(cost.bytes()).isZero();
+        assertThat(cost.expensive()).isFalse();
+    }
+
+    @Test
+    void aKilledJoinerCostsASecondAttemptAndItsUnfinishedFileAndStandsOut() {
+        var retriedFile = FILE + " (skip 1)";
+        var cost = trial("kill-receiver", retriedFile).cost().orElseThrow();
         double fileBytes = metric(rows.getFirst(), "streamed_bytes") / 2; // the run as written sends its file twice
 
-        assertThat(cost.time()).isGreaterThan(Duration.ofMinutes(1));
+        assertThat(cost.time()).isGreaterThan(Duration.ofSeconds(10));
         assertThat((double) cost.bytes()).isCloseTo(fileBytes, within(1.0));
         assertThat(cost.expensive()).isTrue();
-        assertThat(trial("kill-receiver", RECEIVED).cost().orElseThrow().expensive())
-                .isFalse();
         assertThat(printed)
-                .containsPattern(RECEIVED + " +retried " + Pattern.quote(cost + " *"))
-                .contains("Most time: loss at ", "Most bytes: ");
+                .containsPattern(Pattern.quote(retriedFile) + " .* retried " + Pattern.quote(cost + " *"))
+                .contains("Most time: kill-receiver at ", "Most bytes: ");
     }
 
     @Test
     void aCellOpensInPlaceCopiesItsCommandAndLeadsToItsMessage() throws Exception {
         var program = Browser.find();
         assumeTrue(program.isPresent(), "needs Chromium");
-        var lost = trial("loss", RECEIVED);
+        var killed = trial("kill-receiver", FILE);
         try (var page = Browser.start(program.get(), Files.createDirectory(out.resolve("profile")))) {
             page.resize(1_280, 800);
             page.open(out.resolve("every-message-bootstrap/experiment.html").toUri());
-            page.evaluate("[...document.querySelectorAll('tr')].find(row => row.cells[0].textContent === '" + RECEIVED
+            page.evaluate("[...document.querySelectorAll('tr')].find(row => row.cells[0].textContent === '" + FILE
                     + "').querySelector('td.expensive > button').id = 'cell'");
             var layout = "[...document.querySelectorAll('td.trial')].map(td => [td.offsetLeft, td.offsetTop]).join()";
             var before = page.evaluate(layout);
@@ -109,17 +117,17 @@ class MessageCellsTest {
 
             assertThat(page.evaluate(layout)).isEqualTo(before);
             assertThat(page.evaluate("cell.textContent.trim()").asText())
-                    .isEqualTo("retried " + lost.cost().orElseThrow() + " *");
-            assertThat(page.evaluate("window.copied").asText()).isEqualTo(lost.command() + " --seed 42");
+                    .isEqualTo("retried " + killed.cost().orElseThrow() + " *");
+            assertThat(page.evaluate("window.copied").asText()).isEqualTo(killed.command() + " --seed 42");
 
             page.open(URI.create(page.evaluate("document.querySelector(':popover-open a').href")
                     .asText()));
-            var lostAt = assertOpensAt(page, "loss");
-            for (var fault : List.of("delay", "kill-receiver")) {
+            var killedAt = assertOpensAt(page, "kill-receiver");
+            for (var fault : List.of("delay", "loss")) {
                 page.open(out.toUri()
                         .resolve(Objects.requireNonNull(
-                                trial(fault, RECEIVED).reports().get(42L))));
-                assertThat(assertOpensAt(page, fault)).isEqualTo(lostAt);
+                                trial(fault, FILE).reports().get(42L))));
+                assertThat(assertOpensAt(page, fault)).isEqualTo(killedAt);
             }
             assertThat(page.errors()).isEmpty();
         }
@@ -129,7 +137,7 @@ class MessageCellsTest {
     private static String assertOpensAt(Browser page, String fault) throws Exception {
         assertThat(page.evaluate("document.getElementById('caption').textContent.trim()")
                         .asText())
-                .isEqualTo("Trial: " + fault + " at " + RECEIVED);
+                .isEqualTo("Trial: " + fault + " at " + FILE);
         assertThat(page.evaluate("document.getElementById('session-title').textContent")
                         .asText())
                 .contains("op1-s1");
