@@ -92,6 +92,9 @@ outcomes:
   resent:
     result: The file is sent again, and the operation completes.
     expect: "$completes\n  - { retries: { min: 1, max: 1 } }"
+  resumed:
+    result: A session breaks, and its successor completes the operation.
+    expect: "$completes\n  - { metric: failed_sessions, min: 1 }"
   retried:
     result: The operation fails, and a retry completes it.
     retry: ", retry: 20s"
@@ -100,6 +103,10 @@ outcomes:
     result: The damaged node only receives, so the operation completes. A repair then fills its lost ranges.
     preparation: "  - { at: 90s, do: repair, node: $node }\n  - { when: \"$node reaches ranges-filled\", do: flush, node: $node, retry: 20s }\n"
     expect: $completes
+  incomplete:
+    result: The damaged node streams what it can read. A repair then fills the other ranges.
+    retry: ", retry: 20s"
+    expect: "  - { operation: $operation $subject, outcome: incomplete }"
   failed:
     result: The fault has no end, so the operation fails.
     expect: $fails
@@ -118,8 +125,9 @@ cells:
     { excluded: "The node only sends, and without rows its disk does not store the metadata log." }
   "decommission-bit-rot-peer-.*|rebuild-bit-rot-mover-.*": { outcome: received }
   # With a dead and a corrupt replica, a repair needs a factor of 4: two healthy replicas then have every write of a quorum.
-  "(replace|remove)-bit-rot-.*": { outcome: retried, replicas: 4 }
+  "(replace|remove)-bit-rot-.*": { outcome: incomplete, replicas: 4 }
   ".*-corrupt-file-.*": { outcome: resent }
   ".*-lose-disk-.*": { outcome: failed }
-  ".*-(crash|kill|reset|corrupt-message|disk-full|bit-rot)-.*": { outcome: retried }
+  ".*-reset-.*|.*-(crash|kill)-peer-.*": { outcome: resumed }
+  ".*-(crash|kill|corrupt-message|disk-full|bit-rot)-.*": { outcome: retried }
   ".*-(pause|partition|hold|loss|delay|bandwidth|slow-disk|stuck-disk)-.*": { outcome: delayed }

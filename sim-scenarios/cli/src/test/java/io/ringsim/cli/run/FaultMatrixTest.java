@@ -59,7 +59,7 @@ class FaultMatrixTest {
                 failingCells++;
             }
         }
-        assertThat(failingCells).isGreaterThan(40);
+        assertThat(failingCells).isGreaterThan(30);
     }
 
     @Tag("nightly")
