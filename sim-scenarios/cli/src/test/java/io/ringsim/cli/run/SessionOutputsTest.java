@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -90,8 +91,13 @@ class SessionOutputsTest {
                     session.filesSent(),
                     session.retries());
             assertThat(rows.get(i + 1))
-                    .endsWith(counts.mapToObj(count -> "," + count).collect(joining()));
+                    .matches(".*" + counts.mapToObj(count -> "," + count).collect(joining()) + ","
+                            + predecessorPattern(session) + "," + session.bytesReused() + "," + session.filesReused());
         }
+    }
+
+    private static String predecessorPattern(SessionRun session) {
+        return session.attempt() > 0 ? "op\\d+-s\\d+" : "";
     }
 
     /** The list has one end of each session. The other end differs only by what was in flight at a failure. */
@@ -115,11 +121,17 @@ class SessionOutputsTest {
 
     private static void assertSummaryCounts(List<SessionRun> sessions, String summary) {
         long failed = sum(sessions, session -> session.failure().isEmpty() ? 0 : 1);
-        assertThat(summary.replaceAll("\\s+", " "))
-                .contains("Streaming " + Amounts.count(sessions.size(), "session")
-                        + (failed == 0 ? "" : " (" + failed + " failed)") + ", "
-                        + Amounts.count(sum(sessions, SessionOutputsTest::files), "file") + ", "
-                        + sum(sessions, SessionRun::retries) + " retr");
+        long successors = sum(sessions, session -> session.attempt() > 0 ? 1 : 0);
+        var continued = successors == 0 ? "" : ", " + Amounts.count(successors, "successor");
+        var line = Pattern.compile(Pattern.quote("Streaming " + Amounts.count(sessions.size(), "session")
+                                + (failed == 0 ? "" : " (" + failed + " failed" + continued + ")"))
+                        + ", ([\\d,]+) files?, " + sum(sessions, SessionRun::retries) + " retr")
+                .matcher(summary.replaceAll("\\s+", " "));
+        assertThat(line.find()).as(summary).isTrue();
+        long files = sum(sessions, SessionOutputsTest::files);
+        assertThat(Long.parseLong(line.group(1).replace(",", "")))
+                .as("the files, of which a reused one counts once")
+                .isBetween(files - sum(sessions, SessionRun::filesReused), files);
     }
 
     private static void assertReportLists(List<SessionRun> sessions, Path folder) throws IOException {
@@ -138,10 +150,14 @@ class SessionOutputsTest {
                 .filter(line -> line.matches("op\\d+-s\\d+ .*"))
                 .toList();
         assertThat(rows).as(trace.err()).hasSameSizeAs(sessions);
+        boolean hasResumed = sessions.stream().anyMatch(SessionRun::isResumed);
         for (int i = 0; i < sessions.size(); i++) {
             var session = sessions.get(i);
+            var reuse =
+                    hasResumed ? " ?" + predecessorPattern(session) + " " + Amounts.bytes(session.bytesReused()) : "";
             assertThat(rows.get(i).strip().replaceAll(" +", " "))
-                    .endsWith(" " + Amounts.count(files(session)) + " " + session.retries() + " " + session.state());
+                    .matches(".* " + Amounts.count(files(session)) + " " + session.retries() + reuse + " "
+                            + session.state());
         }
     }
 
