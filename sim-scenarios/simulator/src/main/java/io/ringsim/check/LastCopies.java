@@ -12,6 +12,7 @@ import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
@@ -124,7 +125,12 @@ public record LastCopies(RunHistory history) {
         boolean hasLostDisk = history.losses()
                 .findEmptying(node, write.partition(), write.began())
                 .isPresent();
+        // No fill records the loss of a copy that a former replica had kept.
+        boolean mayHaveRotted = history.faults().anyMatch(fault -> fault.hadImpactOn(Impact.FILES, node))
+                && history.rings().replicasSince(write.began(), write.partition()).stream()
+                        .anyMatch(replicas -> !replicas.contains(node));
         return hasLostDisk
+                || mayHaveRotted
                 || history.losses().lossesSince(node, Loss.Kind.POWER_LOSS, write.began()).stream()
                         .anyMatch(loss -> loss.hasDestroyed(write.partition(), write.isIn()));
     }

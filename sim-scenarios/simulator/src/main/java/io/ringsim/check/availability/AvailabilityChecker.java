@@ -6,6 +6,7 @@ import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.exemption.Rule;
 import io.ringsim.client.RequestListener.Outcome;
 import io.ringsim.client.RequestListener.Result;
+import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.history.RequestCounts;
@@ -201,7 +202,9 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
      */
     private void onEnd(SentRequest sent, Optional<Outcome> outcome) {
         var result = outcome.map(Outcome::result).orElse(Result.TIMEOUT);
-        var judgement = judge.judge(sent, result, outcome.isPresent());
+        // A short gc_grace acts like a timeout, so the measured delays must explain why the write was late.
+        boolean isLate = outcome.orElse(null) instanceof WriteOutcome write && write.isTooOld();
+        var judgement = judge.judge(sent, isLate ? Result.TIMEOUT : result, outcome.isPresent() && !isLate);
         speculations.recordLatency(
                 sent.request(), sent.coordinator(), ring.now().minus(sent.began()));
         var kind = sent.request().kind();
