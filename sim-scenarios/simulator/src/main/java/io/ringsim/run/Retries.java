@@ -96,7 +96,7 @@ final class Retries {
         limit.onEnded(operation);
     }
 
-    /** Schedules the next attempt of a step whose operation has not completed, unless a retry would be in vain. */
+    /** Schedules the next attempt of a step whose operation has not completed, unless a retry cannot succeed. */
     void retryOrGiveUp(StepAttempts step, RunLog.RequestedOperation requested, Outcome outcome) {
         var operation = requested.operation();
         var action = step.action();
