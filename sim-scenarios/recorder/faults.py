@@ -1,5 +1,7 @@
 """Faults and interrupted operations on four nodes with 60 MiB each, at RF 3."""
 
+import itertools
+import re
 import signal
 import time
 
@@ -125,5 +127,43 @@ def decommission_with_a_node_down(ring):
         ring.kill(4)
 
 
+def removed_node_returns(ring):
+    """A dead node is removed, and starts again with its old data after 30 s."""
+    form(ring)
+    ring.nodetool_on_all("setstreamthroughput 16")
+    host_id = re.search(r"(?m)^ID +: (\S+)", ring.nodetool(4, "info"))[1]
+    with Recording(ring, "removed-node-returns") as recording:
+        time.sleep(3)
+        ring.kill(4)
+        for n in (1, 2, 3):
+            ring.await_log(n, "is now DOWN", recording.start)
+        time.sleep(3)
+        ring.operate(1, f"removenode {host_id}")
+        time.sleep(30)
+        ring.start(4)
+        ring.await_log(4, STARTED_OR_FAILED)
+        time.sleep(15)
+
+
+def altered_system_keyspace(ring):
+    """system_traces gets three replicas. Then two nodes are killed, and one of them is replaced."""
+    form(ring)
+    ring.nodetool_on_all("setstreamthroughput 16")
+    statement = "ALTER KEYSPACE system_traces WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}"
+    with Recording(ring, "altered-system-keyspace") as recording:
+        time.sleep(3)
+        ring.note(f"cql on n1: {statement}")
+        ring.change_schema(statement)
+        time.sleep(5)
+        for dead in (2, 3):
+            ring.kill(dead)
+        for n, dead in itertools.product((1, 4), (2, 3)):
+            ring.await_log(n, f"{address(dead)}:.* is now DOWN", recording.start)
+        time.sleep(3)
+        ring.start(5, f"-Dcassandra.replace_address_first_boot={address(2)}")
+        ring.await_log(5, STARTED_OR_FAILED)
+        time.sleep(5)
+
+
 RECORDINGS = [kill, graceful_restart, freeze, freeze_without_speculation, join_and_decommission, restarted_joiner,
-              dead_joiner, decommission_with_a_node_down]
+              dead_joiner, decommission_with_a_node_down, removed_node_returns, altered_system_keyspace]

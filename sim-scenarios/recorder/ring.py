@@ -158,7 +158,7 @@ class Ring:
         home.mkdir(parents=True, exist_ok=True)
         (home / "cassandra.yaml").write_text("".join(f"{key}: {value}\n" for key, value in entries.items()))
         (home / "rackdc.properties").write_text(f"dc={self.datacenters.get(n, 'datacenter1')}\nrack=rack1\n")
-        self.note(f"start n{n}")
+        self.note(" ".join([f"start n{n}", *(option for option in options if "replace_address" in option)]))
         self._spawn(n, [
             "-Xms512m", "-Xmx512m", "-Xmn64m",
             f"-Dcassandra.config={(home / 'cassandra.yaml').as_uri()}",

@@ -20,6 +20,8 @@ record Event(double time, String node, Kind kind, String detail, long amount) {
         SIGCONT,
         /** The detail has the command and its arguments. */
         NODETOOL,
+        /** The detail is a statement. */
+        CQL,
         /** Starts to write an amount of distinct rows. */
         WRITE,
         START_CLIENTS,

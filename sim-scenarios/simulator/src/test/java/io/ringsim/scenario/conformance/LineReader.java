@@ -32,6 +32,7 @@ final class LineReader {
             new Rule(Kind.SIGSTOP, "SIGSTOP " + NODE),
             new Rule(Kind.SIGCONT, "SIGCONT " + NODE),
             new Rule(Kind.NODETOOL, "nodetool on " + NODE + ": (?<detail>.+)"),
+            new Rule(Kind.CQL, "cql on " + NODE + ": (?<detail>.+)"),
             new Rule(Kind.CAUSE, "nodetool on " + NODE + " ended: .* failed with error (?<detail>.+)"),
             new Rule(Kind.COMPLETED, "nodetool on " + NODE + " ended: (.* \\| )?exit 0"),
             new Rule(Kind.FAILED, "nodetool on " + NODE + " ended: (?!(.* \\| )?exit 0).*"),

@@ -157,6 +157,7 @@ final class Replay {
             case SIGSTOP -> run.ring().node(node).pause();
             case SIGCONT -> run.ring().node(node).resume();
             case NODETOOL -> run.inject(nodetool(action));
+            case CQL -> run.inject("do: cql, node: " + node + ", statement: \"" + action.detail() + "\"");
             case WRITE -> start(recording.client().orElseThrow().writing(action.amount(), keyspace(), nextName()));
             case START_CLIENTS -> start(recording.client().orElseThrow().workload(keyspace(), nextName()));
             case STOP_CLIENTS -> clients.forEach(RingClients::stop);
