@@ -116,8 +116,10 @@ final class KeyspaceChanges {
 
     static SchemaChange alter(Schema schema, Statement.AlterKeyspace alter, TopologySummary ring) {
         var name = alter.name();
-        boolean isSystem = SystemKeyspace.isReplicated(name);
-        var before = isSystem ? Optional.of(SystemKeyspace.of(schema, name).definition()) : schema.keyspace(name);
+        boolean lacksDefinition =
+                SystemKeyspace.isReplicated(name) && schema.keyspace(name).isEmpty();
+        var before =
+                lacksDefinition ? Optional.of(SystemKeyspace.of(schema, name).definition()) : schema.keyspace(name);
         if (before.isEmpty()) {
             check(alter.ifExists(), "Keyspace '" + name + "' doesn't exist");
             return SchemaChange.NO_CHANGE;
@@ -138,7 +140,9 @@ final class KeyspaceChanges {
         if (definition.equals(before.get())) {
             return SchemaChange.NO_CHANGE;
         }
-        var changed = schema.withDefinition(isSystem ? SystemKeyspace.toSchemaEntry(definition) : definition);
+        // Cassandra streams the system keyspaces like any other (BootStrapper#bootstrap). A RingSim ring never does.
+        boolean isOnlyDescribed = lacksDefinition && ring.streamsToNewReplicas();
+        var changed = schema.withDefinition(isOnlyDescribed ? SystemKeyspace.toSchemaEntry(definition) : definition);
         return SchemaChange.of(
                 changed, "UPDATED", TARGET, name, /* name= */ "", alterWarnings(before.get(), definition, ring));
     }

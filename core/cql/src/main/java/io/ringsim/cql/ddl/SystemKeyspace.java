@@ -13,8 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The options of a system keyspace. They are reported to clients, but do not affect where data is stored, because every
- * node generates the rows of the system tables itself. The schema stores the options only after an ALTER KEYSPACE.
+ * The options of a system keyspace. They do not affect where data is stored, because every node generates the rows of the
+ * system tables itself. The schema has the options only once they are altered, or declared by a scenario. In a Cassandra
+ * profile, it then has a {@link KeyspaceDefinition}, which topology operations check like any other. A RingSim ring has
+ * only a description for clients.
  */
 public record SystemKeyspace(String name, boolean durableWrites, SortedMap<String, String> replication) {
     private static final String KIND = "options";
@@ -30,6 +32,11 @@ public record SystemKeyspace(String name, boolean durableWrites, SortedMap<Strin
 
     /** Returns the current options of a system keyspace that is not virtual. */
     public static SystemKeyspace of(Schema schema, String name) {
+        var defined = schema.keyspace(name);
+        if (defined.isPresent()) {
+            return new SystemKeyspace(
+                    name, defined.get().durableWrites(), defined.get().replication());
+        }
         var options = new TreeMap<>(schema.describedObjects(KIND, name).stream()
                 .findFirst()
                 .map(Described::properties)

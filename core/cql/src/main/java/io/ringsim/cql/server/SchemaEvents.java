@@ -5,6 +5,7 @@ import com.datastax.oss.protocol.internal.response.Event;
 import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.ddl.SystemKeyspace;
+import io.ringsim.cql.system.SystemTables;
 import io.ringsim.schema.Described;
 import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
@@ -47,8 +48,9 @@ final class SchemaEvents {
             var previous = before.schema().keyspace(name);
             // Clients see only the options, so the end of the streaming is no change. An event for it would restart the
             // Java driver's wait for further events, and so let the ALTER KEYSPACE itself time out.
-            if (previous.isEmpty()
-                    || !previous.get().inEffect(keyspace.keyspace()).equals(keyspace)) {
+            boolean isChanged = previous.isEmpty()
+                    || !previous.get().inEffect(keyspace.keyspace()).equals(keyspace);
+            if (isChanged && !SystemTables.isSystemKeyspace(name)) {
                 addKeyspaceEvent(previous.isEmpty() ? "CREATED" : "UPDATED", name);
             }
             if (!storedTypes(before, name).equals(storedTypes(after, name))) {

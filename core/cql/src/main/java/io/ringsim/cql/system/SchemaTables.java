@@ -51,7 +51,7 @@ final class SchemaTables {
         }
         for (var keyspace : catalog.schema().keyspaces()) {
             var name = keyspace.keyspace().name();
-            if (table.equals("keyspaces")) {
+            if (table.equals("keyspaces") && !SystemTables.isSystemKeyspace(name)) {
                 var row = newRow(name);
                 row.put("durable_writes", keyspace.durableWrites());
                 row.put("replication", keyspace.replication());
