@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public interface Membership {
     sealed interface Command extends DeadLetterSuppression
-            permits Start, Announce, AnnounceRemoval, AnnounceLoad, AnnounceSchema, Evict, Stop {
+            permits Start, Announce, AnnounceRemoval, AnnounceLoad, AnnounceSchema, Evict, GetHeartbeat, Stop {
         <R> R accept(CommandHandler<R> handler);
     }
 
@@ -34,6 +34,8 @@ public interface Membership {
         R onAnnounceSchema(AnnounceSchema schema);
 
         R onEvict(Evict evict);
+
+        R onGetHeartbeat(GetHeartbeat request);
 
         R onStop();
     }
@@ -178,6 +180,25 @@ public interface Membership {
         public <R> R accept(CommandHandler<R> handler) {
             return handler.onEvict(this);
         }
+    }
+
+    /** Asks for the heartbeat of a peer that the local node knows. */
+    record GetHeartbeat(NodeId node, ActorRef<Heartbeat> replyTo) implements Command {
+        @Override
+        public <R> R accept(CommandHandler<R> handler) {
+            return handler.onGetHeartbeat(this);
+        }
+    }
+
+    /**
+     * The versions of a peer's heartbeat, which increase while the peer runs, and with each restart.
+     *
+     * @param received the newest version that has reached the local node
+     * @param issued the newest version that exists
+     */
+    record Heartbeat(int received, int issued) {
+        /** The reply of a protocol that does not gossip heartbeats. */
+        public static final Heartbeat UNKNOWN = new Heartbeat(-1, -1);
     }
 
     /** Stops taking part in membership. */

@@ -174,7 +174,7 @@ final class Directory {
         return Optional.empty();
     }
 
-    private Generation lastGeneration(int number) {
+    Generation lastGeneration(int number) {
         var incarnations = generations.get(number);
         return incarnations.get(incarnations.size() - 1);
     }

@@ -148,6 +148,15 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     @Override
+    public Behavior<Message> onGetHeartbeat(Membership.GetHeartbeat request) {
+        int peer = gossip.directory().getOrAssignNumber(request.node());
+        int received = view.codes[peer];
+        int issued = Math.max(received, gossip.directory().lastGeneration(peer).code());
+        request.replyTo().tell(new Membership.Heartbeat(received, issued));
+        return this;
+    }
+
+    @Override
     public Behavior<Message> onEvict(Membership.Evict command) {
         peers.evict(gossip.directory().getOrAssignNumber(command.node()));
         return this;

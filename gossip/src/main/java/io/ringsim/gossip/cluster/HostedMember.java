@@ -95,6 +95,12 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     }
 
     @Override
+    public Behavior<Message> onGetHeartbeat(Membership.GetHeartbeat request) {
+        request.replyTo().tell(Membership.Heartbeat.UNKNOWN);
+        return this;
+    }
+
+    @Override
     public Behavior<Message> onEvict(Membership.Evict eviction) {
         registry.tell(new HostRegistry.Evict(eviction.node()));
         return this;

@@ -147,6 +147,12 @@ final class Member extends AbstractBehavior<Member.Message>
     }
 
     @Override
+    public Behavior<Message> onGetHeartbeat(Membership.GetHeartbeat request) {
+        request.replyTo().tell(Membership.Heartbeat.UNKNOWN);
+        return this;
+    }
+
+    @Override
     public Behavior<Message> onEvict(Membership.Evict command) {
         return evict(layer.getOrAssignNumber(command.node()));
     }
