@@ -12,6 +12,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Handoff;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionResult;
@@ -39,6 +40,7 @@ public interface Operation {
                     DelayElapsed,
                     Streamed,
                     StoreReplied,
+                    HeartbeatReplied,
                     Confirmed,
                     Superseded,
                     BootstrapTokenChosen,
@@ -82,6 +84,9 @@ public interface Operation {
 
     /** Delivers the result of a maintenance command that was sent to the local store. */
     record StoreReplied(Maintenance.Result outcome) implements Command {}
+
+    /** Delivers a peer's heartbeat from the local membership actor. */
+    record HeartbeatReplied(Membership.Heartbeat heartbeat) implements Command {}
 
     /** The store's reply to a search for snapshots. */
     record SnapshotsFound(Snapshots.SearchOutcome outcome) implements Command {}

@@ -337,7 +337,7 @@ public final class Steps {
     }
 
     /** Waits for a reply, then continues with it and the latest ring state. */
-    <R extends Command> Behavior<Command> awaitReply(
+    public <R extends Command> Behavior<Command> awaitReply(
             Class<R> type, RingKnowledge knowledge, BiFunction<RingKnowledge, R, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(type, reply -> next.apply(knowledge, reply))
