@@ -1,13 +1,16 @@
 package io.ringsim.history;
 
+import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.host.setting.Profile;
+import io.ringsim.node.Mode;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.fault.BitRot;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.verdict.FailedOperation;
@@ -15,7 +18,6 @@ import io.ringsim.verdict.FailedOperation.InjectedStep;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,7 +27,14 @@ import java.util.stream.Stream;
  * Chooses the change to a scenario that overcomes its failed operation. The choice depends on the whole run, so that it
  * never asks for what the scenario already does, for the end of a fault that has ended, or for a step on a dead node.
  */
-record Remedies(RunResult run, FailedOperation failed) {
+record Remedies(RunResult run, FailedOperation failed, OperationRun attempt) {
+    private static final List<String> FORCIBLE =
+            List.of(OperationKind.REPLACE.toString(), OperationKind.REMOVE.toString());
+    private static final List<String> EVICTIONS = List.of(
+            OperationKind.REPLACE.toString(), OperationKind.REMOVE.toString(), OperationKind.ASSASSINATE.toString());
+    private static final List<String> UNFINISHED_STATES =
+            List.of(Mode.JOINING.toString(), Mode.LEAVING.toString(), Mode.MOVING.toString());
+
     static Optional<String> of(RunResult run) {
         boolean isProvoked = run.failedOperation()
                 .flatMap(FailedOperation::origin)
@@ -35,7 +44,8 @@ record Remedies(RunResult run, FailedOperation failed) {
                 .filter(failure -> failure.kind() == ViolationKind.EXPECTATION_NOT_MET)
                 .isPresent();
         return run.failedOperation()
-                .flatMap(failed -> new Remedies(run, failed).choose())
+                .flatMap(failed ->
+                        attemptOf(run, failed).flatMap(attempt -> new Remedies(run, failed, attempt).choose()))
                 .or(() -> run.warningOf(WarningKind.BROKEN_PLUGIN_RULE)
                         .filter(any -> !isProvoked && !isExpectation)
                         .map(Warning::toString));
@@ -60,7 +70,7 @@ record Remedies(RunResult run, FailedOperation failed) {
                 Optional.of("to accept the loss, repair "
                         + failed.failure().nodes().getFirst()
                         + " with all replicas and force: true; if the failure is intended, add " + expectation());
-            case CONCURRENT_CHANGE, RANGES_MOVING -> retry();
+            case CONCURRENT_CHANGE, RANGES_MOVING -> awaitOtherChange();
             case DISK_FULL ->
                 fault.isEmpty() ? Optional.of("use larger disks (model.disk.capacity)") : overcome(fault.get());
             default -> fault.flatMap(this::overcome);
@@ -68,61 +78,150 @@ record Remedies(RunResult run, FailedOperation failed) {
     }
 
     private Optional<String> overcome(InjectedStep fault) {
-        boolean isForcible = failed.failure().cause() == Cause.NO_SOURCE
-                && run.profile().equals(Optional.of(Profile.RINGSIM.toString()))
-                && List.of(OperationKind.REPLACE.toString(), OperationKind.REMOVE.toString())
-                        .contains(failed.operation());
-        if (isForcible
-                && failed.failure().nodes().stream().allMatch(node -> node.equals(failed.node()) || isEvicted(node))) {
-            var subject = failed.operation() + " " + failed.node();
+        boolean isRingSim = run.profile().equals(Optional.of(Profile.RINGSIM.toString()));
+        boolean areSourcesLost = failed.failure().cause() == Cause.NO_SOURCE
+                && failed.failure().nodes().stream().allMatch(node -> node.equals(failed.node()) || isEvicted(node));
+        if (areSourcesLost && isRingSim && FORCIBLE.contains(failed.operation())) {
             return Optional.of(
-                    "its sources are lost too; add force: true to " + subject + ", and " + expectedLoss(subject));
+                    "its sources are lost too; add force: true to " + subject() + ", and " + expectedLoss(subject()));
         }
-        boolean isRepairable = run.profile().equals(Optional.of(Profile.RINGSIM.toString())) && !failed.isRetried();
         boolean isPermanent = fault.kind().equals(Crash.Kind.LOSE_DISK.word())
-                || (fault.kind().equals(BitRot.NAME) && !isRepairable);
-        if (isPermanent) {
-            return Optional.of("if the failure is intended, add " + expectation());
+                || (fault.kind().equals(BitRot.NAME) && (!isRingSim || failed.isRetried()))
+                || (isEvicted(failed.node()) && !EVICTIONS.contains(failed.operation()));
+        if (isPermanent || areSourcesLost) {
+            return Optional.of("if the failure is intended, add " + expectation() + orMoreReplicas());
+        }
+        var outages = outages();
+        if (!outages.stream().allMatch(outage -> canEndByRestart(outage, fault))) {
+            return Optional.of(endOutages(outages));
         }
         if (!needsEnd(fault)) {
             return retry();
         }
         boolean endsProcess =
                 Stream.of(Crash.Kind.values()).anyMatch(kind -> kind.word().equals(fault.kind()));
-        return Optional.of("add " + (endsProcess ? "restart_after" : "for") + ": 1m to " + fault.label()
-                + (failed.isRetried() ? "" : ", and " + retryKey()));
+        return Optional.of(
+                "add " + (endsProcess ? "restart_after" : "for") + ": 1m to " + fault.label() + andRetry(", and "));
     }
 
-    /** Returns whether a fault has lasted as long as the run, and no step has evicted the node that it has stopped. */
+    /** Returns the faults that kept the nodes of the failure down. Omits a node whose eviction had already begun. */
+    private List<FaultRun> outages() {
+        return run.faults().stream()
+                .filter(fault -> fault.started().compareTo(attempt.ended()) <= 0 && outlastsAttempt(fault))
+                .filter(fault -> failed.failure().nodes().stream()
+                        .anyMatch(node -> fault.hadImpactOn(Impact.STOPPED, node) && !wasBeingEvicted(node)))
+                .toList();
+    }
+
+    /**
+     * Returns whether {@code restart_after} has ended an outage, or can be added to the blamed step. That key would also
+     * restart a node that is to be evicted, and make a later start fail.
+     */
+    private boolean canEndByRestart(FaultRun outage, InjectedStep blamed) {
+        if (laterStepFor(outage).isPresent()) {
+            return false;
+        }
+        return faultsOf(blamed).anyMatch(outage::equals)
+                ? faultsOf(blamed).noneMatch(this::hitsEvictedNode)
+                : outage.ended().compareTo(run.virtualTime()) < 0;
+    }
+
+    /** Asks for the steps that end the outages. If they wait for the failed step, they wait for all of its retries. */
+    private String endOutages(List<FaultRun> outages) {
+        var steps = outages.stream()
+                .map(outage -> laterStepFor(outage)
+                        .map(step -> step.operation() + " " + step.node())
+                        .orElse("start " + outage.target().nodes().getFirst()))
+                .collect(Collectors.joining(" and "));
+        return outages.stream().allMatch(outage -> outage.started().compareTo(attempt.started()) < 0)
+                ? steps + " before " + subject() + orMoreReplicas()
+                : steps + " at a fixed time (at:) after the fault" + andRetry(", and add ");
+    }
+
+    /** Returns the step that has started or evicted a stopped node after the failure. */
+    private Optional<OperationRun> laterStepFor(FaultRun outage) {
+        return run.operations().stream()
+                .filter(step ->
+                        step.operation().equals(OperationKind.START.toString()) || EVICTIONS.contains(step.operation()))
+                .filter(step -> outage.target().nodes().contains(step.dead().orElse(step.node())))
+                .filter(step -> step.started().compareTo(attempt.ended()) >= 0)
+                .findFirst();
+    }
+
+    private String orMoreReplicas() {
+        return FailedOperation.keyspaceWithoutSource(failed.failure())
+                .filter(any -> failed.failure().cause() == Cause.NO_SOURCE)
+                .map(keyspace -> ", or raise the replication factor of " + keyspace)
+                .orElse("");
+    }
+
+    /** Returns whether a fault needs a duration. A step that ends it later may be waiting for the failed step. */
     private boolean needsEnd(InjectedStep step) {
+        return faultsOf(step)
+                .filter(fault -> fault.injection() == Fault.Injection.LASTING && step.isEndless())
+                .anyMatch(fault -> outlastsAttempt(fault) && !hitsEvictedNode(fault));
+    }
+
+    private Stream<FaultRun> faultsOf(InjectedStep step) {
         return run.faults().stream()
                 .filter(fault ->
-                        fault.fault().equals(step.kind()) && fault.started().equals(step.at()))
-                .filter(fault -> fault.injection() == Fault.Injection.LASTING && step.isEndless())
-                .filter(fault -> fault.ended().compareTo(run.virtualTime()) >= 0)
-                .anyMatch(fault -> fault.target().nodes().stream().noneMatch(this::isEvicted));
+                        fault.fault().equals(step.kind()) && fault.started().equals(step.at()));
+    }
+
+    private boolean outlastsAttempt(FaultRun fault) {
+        return fault.ended().compareTo(attempt.ended()) >= 0;
+    }
+
+    private boolean hitsEvictedNode(FaultRun fault) {
+        return fault.impact() == Impact.STOPPED
+                && fault.target().nodes().stream().anyMatch(this::isEvicted);
     }
 
     private boolean isEvicted(NodeId node) {
-        var evictions = Stream.of(OperationKind.REMOVE, OperationKind.ASSASSINATE, OperationKind.REPLACE)
-                .map(OperationKind::toString)
-                .toList();
+        return evictionsOf(node).findAny().isPresent();
+    }
+
+    private boolean wasBeingEvicted(NodeId node) {
+        return evictionsOf(node)
+                .anyMatch(eviction ->
+                        eviction.equals(attempt) || eviction.started().compareTo(attempt.ended()) < 0);
+    }
+
+    private Stream<OperationRun> evictionsOf(NodeId node) {
         return run.operations().stream()
-                .filter(operation -> evictions.contains(operation.operation()))
-                .anyMatch(operation -> operation.dead().orElse(operation.node()).equals(node));
+                .filter(operation -> EVICTIONS.contains(operation.operation()))
+                .filter(operation -> operation.dead().orElse(operation.node()).equals(node));
+    }
+
+    /** Asks for a retry, unless the change that is in the way never ends. */
+    private Optional<String> awaitOtherChange() {
+        return run.nodes().stream()
+                .filter(node ->
+                        node.up() && !node.node().equals(failed.node()) && UNFINISHED_STATES.contains(node.state()))
+                .findFirst()
+                .map(node -> node.node() + " stays " + node.state() + "; complete that change first, or add "
+                        + expectation())
+                .or(this::retry);
     }
 
     private Optional<String> retry() {
         return failed.isRetried() ? Optional.empty() : Optional.of("add " + retryKey());
     }
 
+    private String andRetry(String conjunction) {
+        return failed.isRetried() ? "" : conjunction + retryKey();
+    }
+
     private String retryKey() {
-        return "retry: 30s to " + failed.operation() + " " + failed.node();
+        return "retry: 30s to " + subject();
+    }
+
+    private String subject() {
+        return failed.operation() + " " + failed.node();
     }
 
     private String expectation() {
-        return "{ operation: " + failed.operation() + " " + failed.node() + ", outcome: " + failed.outcome()
-                + " } to expect";
+        return "{ operation: " + subject() + ", outcome: " + failed.outcome() + " } to expect";
     }
 
     private static String expectedLoss(String subject) {
@@ -163,17 +262,18 @@ record Remedies(RunResult run, FailedOperation failed) {
                 .toList();
     }
 
-    private boolean hasCompletedLater(NodeId node, List<String> operations) {
-        var failedAt = run.operations().stream()
+    private static Optional<OperationRun> attemptOf(RunResult run, FailedOperation failed) {
+        return run.operations().stream()
                 .filter(attempt -> attempt.operation().equals(failed.operation())
                         && attempt.node().equals(failed.node()))
                 .filter(attempt -> !attempt.expected())
-                .map(OperationRun::ended)
-                .findFirst()
-                .orElse(Duration.ZERO);
+                .findFirst();
+    }
+
+    private boolean hasCompletedLater(NodeId node, List<String> operations) {
         return run.operations().stream()
                 .filter(later -> later.node().equals(node) && operations.contains(later.operation()))
                 .anyMatch(later ->
-                        later.outcome() == Outcome.COMPLETED && later.started().compareTo(failedAt) >= 0);
+                        later.outcome() == Outcome.COMPLETED && later.started().compareTo(attempt.ended()) >= 0);
     }
 }

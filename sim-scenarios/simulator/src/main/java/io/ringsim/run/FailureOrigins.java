@@ -105,7 +105,9 @@ record FailureOrigins(RunParts parts) {
                 operation.endedAt().orElseGet(parts.ring::now),
                 Optional.empty());
         return search.findIn(parts.log.faults()).map(fault -> {
-            boolean isObvious = fault.impact() == Impact.STOPPED && failure.cause() == Cause.NODE_DOWN;
+            boolean isObvious = fault.impact() == Impact.STOPPED
+                    && failure.cause() == Cause.NODE_DOWN
+                    && FailedOperation.keyspaceWithoutSource(failure).isEmpty();
             return blame(search, fault, isObvious ? "" : FailedOperation.describe(failure));
         });
     }

@@ -11,6 +11,7 @@ import io.ringsim.ring.movement.MissingData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -54,6 +55,17 @@ public record FailedOperation(
     /** The length at which a reason is cut, so that a headline fits two lines. */
     private static final int REASON_LENGTH_MAX = 110;
 
+    private static final String RANGE = "\\([^]]*]";
+    private static final Pattern KEYSPACE_OF_RANGE =
+            Pattern.compile("(?:range|fetch|loses) " + RANGE + " (?:of|in) keyspace (\\w+)");
+
+    /** Returns the keyspace whose range lacks a source. A stored failure has that name only in its reason. */
+    public static Optional<String> keyspaceWithoutSource(Failure failure) {
+        var matcher = KEYSPACE_OF_RANGE.matcher(failure.reason());
+        boolean lacksSource = failure.cause() == Cause.NO_SOURCE || failure.cause() == Cause.NODE_DOWN;
+        return lacksSource && matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+    }
+
     /** Returns why an operation did not fully succeed, which includes a change that has left data missing. */
     public static Optional<Failure> failureOf(Operation.Outcome outcome) {
         if (outcome instanceof Operation.Completed completed
@@ -70,6 +82,11 @@ public record FailedOperation(
     /** Returns the cause and the nodes at fault, as in {@code the disk of n6 is full}. */
     public static String describe(Failure failure) {
         var nodes = failure.nodes();
+        var keyspace = keyspaceWithoutSource(failure);
+        if (nodes.isEmpty() && keyspace.isPresent()) {
+            // Without the tokens, the keyspace precedes the cut.
+            return shorten(failure.reason().replaceFirst(RANGE, "(...]"));
+        }
         if (nodes.isEmpty()) {
             return failure.cause() == Cause.CONCURRENT_CHANGE || failure.cause() == Cause.RANGES_MOVING
                     ? "another topology change is in the way"
@@ -88,8 +105,13 @@ public record FailedOperation(
             case STALLED -> "streaming has stalled between " + ends;
             case RING_MISMATCH -> ends + " disagree about the ring";
             case UNREACHABLE -> "communication failed between " + ends;
-            case NODE_DOWN -> names(nodes) + (nodes.size() == 1 ? " was" : " were") + " down";
-            case NO_SOURCE -> "a range has no source that is up, or too few, among " + names(nodes);
+            case NODE_DOWN ->
+                keyspace.map(name -> "a range of keyspace " + name + " must come from " + nodes.getFirst()
+                                + ", which was down")
+                        .orElse(names(nodes) + (nodes.size() == 1 ? " was" : " were") + " down");
+            case NO_SOURCE ->
+                keyspace.map(name -> "a range of keyspace " + name + " has no source that is up")
+                        .orElse("a range has no source that is up, or too few, among " + names(nodes));
             case METADATA_REJECTED -> "no majority of voters, and communication failed between " + ends;
             case MISSING_DATA -> names(nodes) + isOrAre(nodes) + " missing data";
             default -> shorten(failure.reason());
