@@ -242,6 +242,10 @@ final class Operator {
         if (coordinator.isPresent() && coordinator.get().isRunning()) {
             return coordinator.get().operate(requested.request());
         }
+        if (requested.by().equals(Optional.of(requested.node()))) {
+            var reason = "by names " + requested.node() + ", the node to " + requested.name() + "; name a live member";
+            return refuse(requested, Cause.INVALID_REQUEST, reason);
+        }
         return requested
                 .by()
                 .map(node -> refuseAsDown(requested, node))
