@@ -33,6 +33,7 @@ public final class InvariantChecks {
     private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
     private Optional<Violation> firstViolation = Optional.empty();
     private Optional<String> firstFailedCheck = Optional.empty();
+    private Duration firstViolationAt = Duration.ZERO;
     private boolean hasFatalViolation;
     private boolean hasClients;
     private boolean hasStatements;
@@ -48,6 +49,29 @@ public final class InvariantChecks {
         if (applies(check)) {
             report(check, invariant.get());
         }
+    }
+
+    /**
+     * Checks the membership of a settled ring. An {@link UnheardChange} is found only now, and becomes the {@link
+     * #firstViolation} if it has preceded that violation. It never fails a run that would otherwise pass.
+     */
+    public void checkMembership() {
+        var check = Check.MEMBERSHIP_MATCHES_OPERATIONS;
+        var result = RingInvariants.membershipMatchesOperations(ring);
+        var cause = firstViolation
+                .filter(any -> !hasFatalViolation && !isExpectedToFail(check.title()))
+                .flatMap(any -> UnheardChange.findIn(ring))
+                .filter(change -> change.endedAt().compareTo(firstViolationAt) < 0)
+                .map(UnheardChange::toViolation);
+        if (cause.isPresent()) {
+            var violations = new ArrayList<>(result.violations());
+            violations.removeIf(same -> same.kind() == cause.get().kind()
+                    && same.nodes().equals(cause.get().nodes()));
+            violations.addFirst(cause.get());
+            result = CheckResult.of(result.examined(), violations);
+            firstViolation = Optional.empty();
+        }
+        report(check, result);
     }
 
     /** Evaluates a built-in invariant that must hold at all times. A violation ends the run. */
@@ -104,6 +128,7 @@ public final class InvariantChecks {
             log.logViolation(at, title, violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
                 firstViolation = Optional.of(violation);
+                firstViolationAt = at;
                 firstFailedCheck = Optional.of(title);
             }
         }

@@ -56,7 +56,7 @@ final class MembershipOutcomes {
         return node.isRunning() && !node.isPaused() && node.mode() == Mode.STARTING && !node.isRestartPending();
     }
 
-    private static Optional<TrackedOperation> lastMembershipChange(RingInspector ring, NodeInspector node) {
+    static Optional<TrackedOperation> lastMembershipChange(RingInspector ring, NodeInspector node) {
         return ring.operations().stream()
                 .filter(operation -> operation.node().equals(node.id())
                         && operation.hasBegun()
@@ -95,7 +95,9 @@ final class MembershipOutcomes {
         if (isUndecidable || isMember != hasLeft) {
             return Optional.empty();
         }
-        var problem = isMember ? " is a member although it left" : " is not a member although it failed to leave";
+        var problem = isMember
+                ? " has left, but its peers still count it as a member"
+                : " is not a member although it failed to leave";
         return Optional.of(wrongMembership(node, problem, "departure"));
     }
 

@@ -127,7 +127,7 @@ final class SettlingPhase {
                 EmptyReplicas.addTo(rangesResult, parts.log.operationLog().endedOperations()));
         invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
         invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
-        invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));
+        invariants.checkMembership();
     }
 
     private void checkIdleNodes() {
