@@ -7,6 +7,8 @@ import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.Measurements;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Repair;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.CustomStrategy;
@@ -15,6 +17,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
@@ -63,6 +67,9 @@ final class ResultCollector {
 
     private List<Warning> warnings(RunResult.Verdict verdict) {
         var warnings = new ArrayList<>(parts.log.operationLog().conclude());
+        warnings.removeIf(warning -> warning.kind() == WarningKind.MISSING_DATA
+                && holdsAllRanges()
+                && warning.nodes().stream().allMatch(this::wasRepairedLast));
         for (var node : ring.nodes()) {
             if (ring.isMemberWithEmptyDisk(node.id())) {
                 var message = node.id() + " has restarted with an empty disk, and stays down because it cannot rejoin";
@@ -85,6 +92,28 @@ final class ResultCollector {
         }
         brokenStreamPolicyRule().ifPresent(warnings::add);
         return warnings;
+    }
+
+    /** Returns whether no replica lacks data at the end. A repair also completes if all replicas lack it. */
+    private boolean holdsAllRanges() {
+        var result = parts.invariants.currentResults().get(Check.RANGES_ARE_HELD.title());
+        return result != null
+                && result.status() == CheckResult.Status.PASSED
+                && result.tolerated().isEmpty();
+    }
+
+    /** Returns whether a full repair of the node has followed all reports of missing data, and none has accepted a loss. */
+    private boolean wasRepairedLast(NodeId node) {
+        var reports = ring.operations().stream()
+                .filter(operation -> operation.outcome().orElse(null) instanceof Operation.Completed completed
+                        && completed.missing().stream()
+                                .anyMatch(data -> data.replica().equals(node)))
+                .toList();
+        return ring.operations().stream()
+                .filter(repair -> repair.node().equals(node) && repair.hasRepaired())
+                .anyMatch(repair -> reports.stream()
+                        .allMatch(report -> !report.hasRequestType(Repair.class)
+                                && report.endedAt().orElseThrow().compareTo(repair.startedAt()) <= 0));
     }
 
     /** Reports the first session that a stream policy has failed, other than by giving up on a damaged file. */
