@@ -50,6 +50,9 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
 
     private static final Step.At BEGINNING = new Step.At(Duration.ZERO);
 
+    /** The name of the steps that recreate the operations in progress. */
+    private static final Optional<String> IN_PROGRESS = Optional.of("in-progress");
+
     /**
      * A ring with more nodes {@linkplain #isLarge is large}. Simulating its gossip, or one cleanup after another, would
      * take most of the time that a plan needs.
@@ -94,6 +97,11 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
         }
         var steps = new ArrayList<>(presentStateOf(base).timeline());
         steps.removeIf(step -> OperatorAction.matches(step, action.name(), action.node()));
+        if (action instanceof OperatorAction.Replace) {
+            // The operator stops a joining node before it becomes a replacement.
+            steps.removeIf(step -> step.action() instanceof OperatorAction.Bootstrap join
+                    && join.node().equals(action.node()));
+        }
         // A new operation starts just after the operations in progress, which start at PAUSE.
         Duration start = existingStep.isPresent() ? PAUSE : PAUSE.plusSeconds(10);
         steps.add(new Step(new Step.At(start), action));
@@ -155,11 +163,17 @@ public record Change(String name, Kind kind, Scenario scenario, int firstStepInd
         for (Step step : base.timeline()) {
             boolean isInProgress = step.start().equals(BEGINNING) && step.action() instanceof OperatorAction;
             if (isInProgress) {
-                steps.add(new Step(
-                        new Step.At(PAUSE), step.action(), Optional.empty(), Optional.of("in-progress"), false));
+                steps.add(new Step(new Step.At(PAUSE), step.action(), Optional.empty(), IN_PROGRESS, false));
             }
         }
         return withOnlySteps(base, steps);
+    }
+
+    /** Returns the steps that recreate the joins in progress, and precede the change. */
+    List<Step> joinsInProgress() {
+        return scenario.timeline().subList(0, firstStepIndex).stream()
+                .filter(step -> step.name().equals(IN_PROGRESS) && step.action() instanceof OperatorAction.Bootstrap)
+                .toList();
     }
 
     /** Returns the step that moves the declared traffic out of a datacenter, or empty if there is no such traffic. */

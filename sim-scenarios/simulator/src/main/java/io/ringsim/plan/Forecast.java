@@ -151,7 +151,9 @@ public record Forecast(
         var notes = new LinkedHashSet<String>();
         Change change = requestedChange.simplify(notes::add);
         var likely = simulateWithinBounds(change, ring, scope, runner);
-        var remedy = withSourceDatacenter(likely).map(other -> forecastRemedy(other, ring, scope, runner));
+        var remedy = withSourceDatacenter(likely)
+                .or(() -> withoutStuckJoins(change, likely))
+                .map(other -> forecastRemedy(other, ring, scope, runner));
         return fromLikelyRun(change, likely, notes, remedy, ring, scope, runner);
     }
 
@@ -398,6 +400,14 @@ public record Forecast(
         }
         var action = new OperatorAction.Requested(rebuild.get().from(source.get()));
         return Optional.of(run.change().withSubject(action));
+    }
+
+    /** Returns the remedy for a change that fails beside joins that cannot complete: the change without those joins. */
+    private static Optional<Change> withoutStuckJoins(Change change, Rehearsal run) {
+        var joins = change.joinsInProgress().stream()
+                .filter(join -> run.isStuckJoining(join.node().orElseThrow()))
+                .toList();
+        return run.works() || joins.isEmpty() ? Optional.empty() : Optional.of(change.withoutSteps(joins));
     }
 
     private static List<String> advice(Rehearsal run) {

@@ -99,8 +99,14 @@ final class ForecastWarnings {
     private static List<String> uncertainties(
             Rehearsal likely, List<Rehearsal> variations, Optional<Forecast.Samples> samples, LoadedRing ring) {
         var messages = new ArrayList<String>();
-        for (NodeId joiningNode : ring.view().joining().keySet()) {
-            if (ring.isDown(joiningNode)) {
+        for (NodeId joiningNode : ring.joiningNodes()) {
+            if (likely.isReplacement(joiningNode)) {
+                messages.add(joiningNode + " is joining; stop it, empty it, and then start it as the replacement");
+            } else if (likely.isStuckJoining(joiningNode)) {
+                messages.add("the join of " + joiningNode + " cannot complete while a source is down; stop that node"
+                        + " and empty it first. Then start it as the replacement (plan replace --node " + joiningNode
+                        + "), or let it join once no member is down");
+            } else if (ring.isDown(joiningNode)) {
                 messages.add(joiningNode
                         + " is joining but down; the plan assumes that it is started again, and joins first");
             }

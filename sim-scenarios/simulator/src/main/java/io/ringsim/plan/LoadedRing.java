@@ -15,6 +15,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.util.ArrayList;
@@ -154,6 +155,14 @@ public record LoadedRing(
 
     public Optional<DescribedReplicas> describedReplicas() {
         return imported.flatMap(ImportedRing::described);
+    }
+
+    /** Returns the nodes that are joining today. A scenario bootstraps them at its beginning. */
+    List<NodeId> joiningNodes() {
+        return scenario.map(file -> Change.presentStateOf(file).bootstraps().stream()
+                        .map(OperatorAction.Bootstrap::node)
+                        .toList())
+                .orElseGet(() -> List.copyOf(view.joining().keySet()));
     }
 
     public boolean isDown(NodeId node) {

@@ -9,7 +9,10 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.Period;
 import io.ringsim.metric.Phase;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Operation.Cause;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Replace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
@@ -302,6 +305,26 @@ public record Rehearsal(
                 steps,
                 Comparator.comparing((Plan step) -> step.run().ended())
                         .thenComparingInt(step -> step.facts().index()));
+    }
+
+    /**
+     * Returns whether a node that is joining today fails because its sources are down. This includes a join that a
+     * remedy leaves out for that reason.
+     */
+    boolean isStuckJoining(NodeId node) {
+        return result.operations().stream()
+                .filter(run -> run.node().equals(node) && run.operation().equals(OperationKind.BOOTSTRAP.toString()))
+                .reduce((earlier, later) -> later)
+                .map(run -> run.failure().stream()
+                        .anyMatch(failure -> failure.cause() == Cause.NODE_DOWN || failure.cause() == Cause.NO_SOURCE))
+                .orElseGet(() -> !isReplacement(node)
+                        && change.scenario().findStep("bootstrap", node).isEmpty());
+    }
+
+    /** Returns whether the change starts the node as the replacement of another. */
+    boolean isReplacement(NodeId node) {
+        return steps.stream()
+                .anyMatch(step -> step.node().equals(node) && step.operation().hasRequestType(Replace.class));
     }
 
     /** Returns the members that end as replicas of data which they do not have. */

@@ -92,9 +92,38 @@ public final class Runbook {
 
     private List<Instruction> buildInstructions() {
         addPreparations();
+        var joiners = ring.joiningNodes();
+        joiners.forEach(this::addJoinerPreparation);
         addSteps();
         addFollowUps();
+        joiners.stream().filter(forecast.likely()::isStuckJoining).forEach(this::addRepeatedJoin);
         return instructions;
+    }
+
+    /** Adds what becomes of a node that is joining today, unless its join is a step of the plan. */
+    private void addJoinerPreparation(NodeId node) {
+        var likely = forecast.likely();
+        if (likely.isReplacement(node) || likely.isStuckJoining(node)) {
+            var stop = isV06 ? "# stop the process" : "sudo systemctl stop cassandra";
+            addInstruction(
+                    node,
+                    statusCommand + " on the other nodes no longer lists " + node,
+                    List.of("# abandon the join of this node", stop, "# empty its data and commit log directories"));
+        } else if (forecast.plans().stream().noneMatch(plan -> plan.node().equals(node))) {
+            addInstruction(
+                    node,
+                    "the node is up",
+                    List.of("# this node is joining, and the plan assumes that its join continues", statusCommand));
+        }
+    }
+
+    private void addRepeatedJoin(NodeId node) {
+        addInstruction(
+                node,
+                statusCommand + " shows that " + node + " has joined",
+                List.of(
+                        "# if the node is still needed: once no member is down, plan its join, and start it again",
+                        isV06 ? "bin/cassandra" : "sudo systemctl start cassandra"));
     }
 
     private void addSteps() {

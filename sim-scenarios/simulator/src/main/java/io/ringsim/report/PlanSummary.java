@@ -77,7 +77,7 @@ public record PlanSummary(
 
     public String runbookTitle() {
         boolean isOfRemedy = outcome == RunResult.Verdict.FAILED && !runbook.isEmpty();
-        return isOfRemedy ? "Runbook, with the source datacenter that avoids the failure" : "Runbook";
+        return isOfRemedy ? "Runbook, with the correction that avoids the failure" : "Runbook";
     }
 
     /** Returns the sections between the reasons and the table. A section may have no lines. */

@@ -49,6 +49,18 @@ class DeadNodesTest {
             tables: { orders: { data_per_node: 100MiB, sstables: 2 } }
         """;
 
+    private static final String STUCK_JOINER = """
+        Datacenter: dc1
+        ===============
+        Status=Up/Down
+        |/ State=Normal/Leaving/Joining/Moving
+        --  Address    Load     Tokens  Owns (effective)  Host ID                               Rack
+        UN  192.0.2.1  1.0 GiB  16      100.0%            00000000-0000-4000-8000-000000000001  zone-a
+        DN  192.0.2.2  1.0 GiB  16      100.0%            00000000-0000-4000-8000-000000000002  zone-b
+        UN  192.0.2.3  1.0 GiB  16      100.0%            00000000-0000-4000-8000-000000000003  zone-c
+        UJ  192.0.2.4  1.1 MiB  16      ?                 00000000-0000-4000-8000-000000000004  zone-b
+        """;
+
     enum Verdict {
         FINE,
         RISK,
@@ -154,5 +166,49 @@ class DeadNodesTest {
                 : Stream.of(dead.split(" ", -1))
                         .map(node -> "  - { at: 0s, fault: crash, node: " + node + " }\n")
                         .collect(Collectors.joining());
+    }
+
+    private static String planBesideStuckJoiner(String command) {
+        return CommandResult.piped(STUCK_JOINER, ("plan " + command + " --ring -").split(" ", -1))
+                .out();
+    }
+
+    @Test
+    void aStuckJoinerIsStoppedAndEmptiedBeforeItReplacesTheDeadNode() {
+        assertThat(planBesideStuckJoiner("replace --dead 192.0.2.2 --node 192.0.2.4"))
+                .startsWith("Verdict: will work")
+                .containsSubsequence(
+                        "192.0.2.4 is joining; stop it, empty it, and then start it as the replacement",
+                        "On 192.0.2.4:",
+                        "systemctl stop cassandra",
+                        "# empty its data",
+                        "replace_address_first_boot=192.0.2.2");
+    }
+
+    @Test
+    void aStuckJoinerIsStoppedUntilAnotherNodeHasReplacedTheDeadNode() {
+        assertThat(planBesideStuckJoiner("replace --dead 192.0.2.2 --node 192.0.2.5"))
+                .containsSubsequence(
+                        "On 192.0.2.4:",
+                        "systemctl stop cassandra",
+                        "On 192.0.2.5:",
+                        "On 192.0.2.4:",
+                        "start it again");
+    }
+
+    @Test
+    void aJoinerOfAScenarioIsAlsoStoppedBeforeItReplacesTheDeadNode() {
+        var scenario = RING + "timeline: [{ at: 0s, fault: crash, node: n4 }, { at: 0s, do: bootstrap, node: n7 }]";
+
+        assertThat(CommandResult.piped(scenario, "plan", "replace", "--ring", "-", "--dead", "n4", "--node", "n7")
+                        .out())
+                .containsSubsequence("n7 is joining; stop it", "On n7:", "systemctl stop cassandra");
+    }
+
+    @Test
+    void aPlanThatAStuckJoinerPreventsSaysHowToContinue() {
+        assertThat(planBesideStuckJoiner("add"))
+                .startsWith("Verdict: will fail")
+                .contains("the join of 192.0.2.4 cannot complete", "plan replace --node 192.0.2.4");
     }
 }
