@@ -187,6 +187,11 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
         record = record.with(request.stage()).withTokens(request.tokens());
     }
 
+    /** Forgets the streamed ranges in memory. The next write of the saved state drops them too. */
+    void forgetStreamedRanges() {
+        record = record.withDone(List.of());
+    }
+
     /** Writes the saved state with the ranges that an operation has streamed. */
     void saveProgress(Operation.PersistState request) {
         if (forgetsStreamedRanges || !request.done().isEmpty()) {

@@ -4,11 +4,13 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Alter;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.ChangeProgress;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationPreconditions;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.operation.dispatch.OperationSteps;
@@ -70,6 +72,7 @@ final class NodeOperations {
             return;
         }
         operationCount++;
+        maybeResetProgress(request);
         node.startup.onOperationStarted(request, state.record());
         boolean isConcurrent = request.kind().has(OperationKind.Effect.CONCURRENT);
         var context = isConcurrent
@@ -81,6 +84,15 @@ final class NodeOperations {
             node.context.spawnAnonymous(steps);
         } else {
             slot.begin(request, operationCount, steps, command.replyTo());
+        }
+    }
+
+    /** Applies {@code cassandra.reset_bootstrap_progress} as {@code StorageService#bootstrap} does, and a resumption does not. */
+    private void maybeResetProgress(Request request) {
+        boolean beginsJoin =
+                (request instanceof Bootstrap || request instanceof Replace) && state.mode() != Mode.JOINING;
+        if (beginsJoin && node.settings.operations().resetBootstrapProgress().orElse(false)) {
+            state.forgetStreamedRanges();
         }
     }
 

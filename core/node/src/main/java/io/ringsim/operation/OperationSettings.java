@@ -34,8 +34,8 @@ import org.immutables.value.Value;
  * @param tokenAllocator the allocator that a node uses instead of Cassandra's when it chooses its own tokens; empty by default
  * @param resumable whether a retry skips the ranges that were received before a failure, as in Cassandra 2.2 and later
  *     (default true)
- * @param resetBootstrapProgress whether a join discards the progress of earlier attempts
- *     ({@code cassandra.reset_bootstrap_progress}); empty if the property is not set (the default)
+ * @param resetBootstrapProgress whether a join discards the progress of earlier attempts when the process begins it
+ *     ({@code cassandra.reset_bootstrap_progress}). Since 5.0, every rebuild does too. Empty if the property is not set (the default)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
  * @param topologyProtocol how the ring changes its topology (default {@link TopologyProtocol#LOG})
  * @param quorumSources whether a change of the ring streams enough copies of each range that a write on a majority of its

@@ -116,21 +116,24 @@ public record Rebuild(
     @Override
     @API(status = API.Status.INTERNAL)
     public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        var selectedKeyspaces = keyspaces.stream()
-                .filter(candidate -> keyspace.isEmpty() || keyspace.get().equals(candidate.name()))
-                .toList();
-        if (keyspace.isPresent() && selectedKeyspaces.isEmpty()) {
+        var named = Stream.concat(keyspaces.stream(), choice.rules().unalteredSystemKeyspaces(keyspaces).stream())
+                .filter(candidate -> keyspace.equals(Optional.of(candidate.name())))
+                .findFirst();
+        if (keyspace.isPresent() && named.isEmpty()) {
             return Refusal.invalid("Keyspace " + keyspace.get() + " does not exist");
         }
         if (!ranges.isEmpty() || !sources.isEmpty()) {
             return problemOfRanges(view.ring(), choice.rules())
                     .<MovementPlan>map(Refusal::invalid)
                     .orElseGet(() -> RangeMovement.rebuildRanges(
-                            view, selectedKeyspaces.get(0), node, ranges, peer -> isSource(view.ring(), peer), choice));
+                            view, named.orElseThrow(), node, ranges, peer -> isSource(view.ring(), peer), choice));
+        }
+        if (named.isPresent()) {
+            return RangeMovement.rebuildKeyspace(view, named.get(), node, fromDatacenter, choice);
         }
         return fromDatacenter.isPresent()
-                ? RangeMovement.rebuild(view, selectedKeyspaces, node, fromDatacenter.get(), choice)
-                : RangeMovement.rebuild(view, selectedKeyspaces, node, choice);
+                ? RangeMovement.rebuild(view, keyspaces, node, fromDatacenter.get(), choice)
+                : RangeMovement.rebuild(view, keyspaces, node, choice);
     }
 
     /**

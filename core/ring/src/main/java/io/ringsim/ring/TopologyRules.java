@@ -72,6 +72,28 @@ public enum TopologyRules {
         return has(Improvement.ALWAYS_STRICT_SOURCES) || replicas == factor;
     }
 
+    /**
+     * Returns whether a rebuild chooses its sources as Cassandra's {@code RangeStreamer#getRangeFetchMap} does before 4.0.
+     * The rebuilding node then counts as a source, unless a filter excludes it. With consistent range movement, even a
+     * keyspace with one replica needs a source (CASSANDRA-12296). Since 4.0, {@code RangeStreamer} always excludes the
+     * node, and only warns about such a keyspace.
+     *
+     * @return true before 4.0
+     */
+    public boolean countsRebuildingNodeAsSource() {
+        return this != RINGSIM && compareTo(V4_0) < 0;
+    }
+
+    /**
+     * Returns whether {@code cassandra.reset_bootstrap_progress} applies to each fetch, including a rebuild
+     * ({@code RangeStreamer#fetchAsync}). Before 5.0, only {@code StorageService#bootstrap} reads the property.
+     *
+     * @return true since 5.0, and for RingSim
+     */
+    public boolean resetsProgressAtEachFetch() {
+        return this == RINGSIM || this == V5_0;
+    }
+
     /** {@return whether these rules include an improvement on Cassandra} RingSim has all of them, and Cassandra none. */
     public boolean has(Improvement improvement) {
         return this == RINGSIM;

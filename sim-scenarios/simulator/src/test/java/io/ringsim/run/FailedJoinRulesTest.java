@@ -98,6 +98,22 @@ class FailedJoinRulesTest {
     }
 
     @Test
+    void aJoinerOf41ResetsItsProgressWhenItRestarts() {
+        assertJoined(run("4.1", RESTARTED.replace("do: start,", "do: start, reset_bootstrap_progress: true,")), true);
+    }
+
+    @Test
+    void aRunningJoinerOf41ResumesDespiteResetBootstrapProgress() {
+        assertJoined(run("4.1", """
+            expect: [{ operation: bootstrap n5, outcome: failed }]
+            timeline:
+              - { at: 10s, do: bootstrap, node: n5, reset_bootstrap_progress: true }
+              - { when: "n5 has received 10%", fault: crash, node: n1, restart_after: 5s }
+              - { at: 5m, do: resume, node: n5 }
+            """), false);
+    }
+
+    @Test
     void aRestartedJoinerOf50ExitsIfItFindsProgress() {
         var run = run("5.0", RESTARTED + "  - { when: n5 has exited, do: wait }");
 

@@ -11,6 +11,7 @@ import io.ringsim.operation.step.PlannedChange;
 import io.ringsim.operation.step.Steps;
 import io.ringsim.operation.topology.TopologyOperations;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.NodeRecord.Stage;
@@ -44,10 +45,9 @@ public final class RebuildSteps {
     }
 
     private Behavior<Command> stream(Rebuild request, RingKnowledge knowledge) {
-        var sources = steps.anyLiveSource(knowledge.alive(operation.node()));
-        var plan = request.movement(knowledge.view(), knowledge.keyspaces(), sources);
+        var plan = plan(request, knowledge);
         if (plan instanceof Refusal refusal) {
-            return steps.refuse(refusal);
+            return isOfSystemKeyspace(refusal, request, knowledge) ? steps.fail(refusal) : steps.refuse(refusal);
         }
         var movement = (RangeMovement) plan;
         steps.report("rebuild from " + request.fromDatacenter().orElse("any datacenter") + ", "
@@ -63,6 +63,20 @@ public final class RebuildSteps {
                 operation.record().tokens(),
                 "Rebuild" + Steps.RESUME_HINT,
                 outcome -> onStreamed(movement, outcome));
+    }
+
+    private MovementPlan plan(Rebuild request, RingKnowledge knowledge) {
+        var sources =
+                steps.sourceChoice(operation.settings().consistentRangeMovement(), knowledge.alive(operation.node()));
+        return request.movement(knowledge.view(), knowledge.keyspaces(), sources);
+    }
+
+    /** Returns whether a system keyspace that the request does not name lacks a source. That fails a rebuild, as it fails a join. */
+    private boolean isOfSystemKeyspace(Refusal refusal, Rebuild request, RingKnowledge knowledge) {
+        return refusal.kind() == Refusal.Kind.NO_SOURCE
+                && request.keyspace().isEmpty()
+                && operation.settings().rules().systemKeyspaces().stream()
+                        .anyMatch(system -> refusal.equals(plan(request.withKeyspace(system.name()), knowledge)));
     }
 
     private Behavior<Command> onStreamed(RangeMovement movement, Completed outcome) {

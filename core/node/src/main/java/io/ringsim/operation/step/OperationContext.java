@@ -62,7 +62,8 @@ public record OperationContext(
             ActorRef<Handoff> coordinator) {}
     /** Returns whether the operation skips the ranges that earlier attempts received. */
     public boolean isResumable() {
-        return settings.resumable() && !settings.resetBootstrapProgress().orElse(false);
+        boolean resets = settings.resetBootstrapProgress().orElse(false);
+        return settings.resumable() && !(resets && settings.rules().resetsProgressAtEachFetch());
     }
 
     /** Returns the newest schema that the node knew when the operation started. A member always has one. */

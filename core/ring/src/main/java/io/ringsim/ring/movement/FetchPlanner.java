@@ -54,6 +54,9 @@ record FetchPlanner(
             }
 
             var sources = losing.isEmpty() ? sourcesByProximity(replicas) : losing;
+            if (sources.isEmpty() && isOwnSource(replicas)) {
+                continue;
+            }
             if (sources.isEmpty() && requiresSource()) {
                 return noSource(range);
             }
@@ -69,6 +72,11 @@ record FetchPlanner(
     /** Cassandra only warns about a range without a source if it has one replica and the movement is not consistent. */
     private boolean requiresSource() {
         return replicationFactor() > 1 || strict;
+    }
+
+    /** Returns whether the node's own copy counts as the source of a range, so that nothing is streamed. */
+    private boolean isOwnSource(List<NodeId> replicas) {
+        return choice.rules().countsRebuildingNodeAsSource() && replicas.contains(node) && eligible.test(node);
     }
 
     /** Returns the replicas that lose the range, or an empty list if consistent range movement does not apply. */

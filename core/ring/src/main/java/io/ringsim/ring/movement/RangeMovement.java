@@ -120,6 +120,14 @@ public record RangeMovement(
                 keyspaces, choice, subset -> RebuildPlanner.fromAnywhere(view, subset, node, choice));
     }
 
+    /** Plans the rebuild of one keyspace, which the system keyspaces cannot prevent. */
+    public static MovementPlan rebuildKeyspace(
+            RingView view, Keyspace keyspace, NodeId node, Optional<String> fromDatacenter, SourceChoice choice) {
+        return fromDatacenter.isPresent()
+                ? RebuildPlanner.fromDatacenter(view, List.of(keyspace), node, fromDatacenter.get(), choice)
+                : RebuildPlanner.fromAnywhere(view, List.of(keyspace), node, choice);
+    }
+
     /** Plans a rebuild of some ranges of a keyspace from the eligible nodes. */
     public static MovementPlan rebuildRanges(
             RingView view,

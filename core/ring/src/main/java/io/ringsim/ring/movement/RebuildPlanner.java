@@ -76,12 +76,14 @@ final class RebuildPlanner {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
         }
+        // No replica loses a range, so consistent range movement only decides whether a single replica needs a source.
+        boolean strict = choice.strict() && choice.rules().countsRebuildingNodeAsSource();
         var plans = new ArrayList<MovementPlan>();
         for (var keyspace : keyspaces) {
-            var fetch = new FetchPlanner(keyspace, node, ring, ring, eligible, /* strict= */ false, choice);
+            var fetch = new FetchPlanner(keyspace, node, ring, ring, eligible, strict, choice);
             plans.add(fetch.plan(rangesOf.apply(keyspace)));
         }
-        // A range without a source has this node as its only replica, so the rebuild has nothing to add. Cassandra's
+        // A range without a source has this node as its only replica, so the rebuild has nothing to add. Since 4.0,
         // RangeStreamer#calculateRangesToFetchWithPreferredEndpoints warns, and succeeds.
         var plan = RangeMovement.combine(node, plans);
         return plan instanceof RangeMovement movement

@@ -56,11 +56,14 @@ final class SystemKeyspaceChecks {
     /**
      * Plans a rebuild from one datacenter. Operators alter the replication of the system keyspaces when they add a
      * datacenter, so those keyspaces may no longer have the default replication that is assumed here. If their plan is
-     * rejected, the rebuild therefore only gets a warning.
+     * rejected, the rebuild therefore only gets a warning, except before 4.0, where the one replica of
+     * {@code system_auth} fails nearly every such rebuild.
      */
     static MovementPlan rebuild(
             List<Keyspace> keyspaces, SourceChoice choice, Function<List<Keyspace>, MovementPlan> planner) {
-        return plan(keyspaces, choice, planner, SystemKeyspaceChecks::combineRebuild);
+        return choice.rules().countsRebuildingNodeAsSource()
+                ? fetch(keyspaces, choice, planner)
+                : plan(keyspaces, choice, planner, SystemKeyspaceChecks::combineRebuild);
     }
 
     private static MovementPlan combineRebuild(RangeMovement movement, MovementPlan systemPlan) {
