@@ -141,8 +141,7 @@ final class CallSiteTransformer implements ClassFileTransformer {
         if (!Rules.mayRedirect(owner)) {
             return Rules.mayBeInherited(owner, name, descriptor) && hierarchy.findHook(owner, name, descriptor) != null;
         }
-        boolean hasRedirectedConstructor = Rules.replacement(owner) != null || Rules.seedHook(owner) != null;
-        return (name.equals("<init>") && hasRedirectedConstructor)
+        return (name.equals("<init>") && Rules.replacement(owner) != null)
                 || Rules.isForbidden(owner, name)
                 || Rules.mapHook(reader.getClassName(), owner, name, descriptor) != null
                 || Rules.unsupportedMessage(owner, name) != null

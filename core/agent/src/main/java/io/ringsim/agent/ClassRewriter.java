@@ -1,8 +1,11 @@
 package io.ringsim.agent;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -13,6 +16,7 @@ final class ClassRewriter extends ClassVisitor {
 
     private String className = "";
     private String superName = "";
+    private boolean isInterface;
     private boolean isRealWorld;
     private boolean overridesDefaultExecutor;
     private boolean overridesStart;
@@ -21,6 +25,7 @@ final class ClassRewriter extends ClassVisitor {
     private int version;
     private final boolean hasRedirections;
     private final ClassHierarchy hierarchy;
+    private final List<Bridge> bridges = new ArrayList<>();
 
     /**
      * Creates the rewriter of one class.
@@ -40,6 +45,14 @@ final class ClassRewriter extends ClassVisitor {
      */
     Rules.@Nullable Target findHook(String type, String method, String descriptor) {
         return hierarchy.findHook(type, method, descriptor);
+    }
+
+    /** Adds a {@link Bridge} for a method or constructor reference to the class, and returns the bridge's handle. */
+    Handle addBridge(Handle call) {
+        markChanged();
+        var bridge = new Bridge("ringsim$bridge$" + bridges.size(), call);
+        bridges.add(bridge);
+        return new Handle(Opcodes.H_INVOKESTATIC, className, bridge.name(), bridge.descriptor(), isInterface);
     }
 
     boolean hasChanged() {
@@ -64,6 +77,7 @@ final class ClassRewriter extends ClassVisitor {
             String @Nullable [] interfaces) {
         this.className = name;
         this.version = version;
+        this.isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
         this.superName = superName == null ? "" : superName;
         hasChanged |= Rules.isReplacedAsSuperclass(this.superName);
         var newSuperName = superName == null ? null : Rules.superclassFor(superName);
@@ -100,13 +114,16 @@ final class ClassRewriter extends ClassVisitor {
     }
 
     /**
-     * Adds overrides to subclasses of JDK classes. A {@code CompletableFuture} subclass, such as the one that Akka's
+     * Adds the bridges, and overrides to subclasses of JDK classes. A {@code CompletableFuture} subclass, such as the one that Akka's
      * Java API returns, gets a {@code defaultExecutor} that avoids the common pool. A {@code Thread} subclass gets a
      * {@code start} that calls the hook, because calls that name the subclass are not redirected. The classes
      * of {@link Rules#needsFixedHash} get a constant {@code hashCode}.
      */
     @Override
     public void visitEnd() {
+        for (var bridge : bridges) {
+            bridge.emitBody(visitMethod(Bridge.ACCESS, bridge.name(), bridge.descriptor(), null, null));
+        }
         if (Rules.needsFixedHash(className) && !overridesHashCode) {
             addConstantHashCode();
         }

@@ -21,6 +21,9 @@ final class MethodRewriter extends MethodVisitor {
     private final boolean isConstructor;
     private boolean isRealWorld;
 
+    /** The instances of the superclass that were allocated, and whose constructor has not been called yet. */
+    private int pendingInstances;
+
     MethodRewriter(MethodVisitor next, ClassRewriter classRewriter, String superName, boolean isConstructor) {
         super(Opcodes.ASM9, next);
         this.classRewriter = classRewriter;
@@ -60,7 +63,7 @@ final class MethodRewriter extends MethodVisitor {
         } else if (type.equals(superName) && Rules.isReplacedAsSuperclass(type)) {
             super.visitMethodInsn(Opcodes.INVOKESPECIAL, Rules.superclassFor(type), name, descriptor, isInterface);
         } else if (name.equals("<init>") && !isRealWorld) {
-            emitConstructorCall(type, descriptor, isInterface);
+            emitConstructorCall(type, descriptor);
         } else {
             super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, name, descriptor, isInterface);
         }
@@ -93,8 +96,7 @@ final class MethodRewriter extends MethodVisitor {
             target = Rules.mapHook(classRewriter.className(), type, name, descriptor);
         }
         if (target != null) {
-            classRewriter.markChanged();
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
+            emitHookedCall(target, opcode, type, name, descriptor, isInterface);
         } else if (Rules.needsExecutor(type, name, descriptor)) {
             classRewriter.markChanged();
             super.visitMethodInsn(
@@ -103,6 +105,34 @@ final class MethodRewriter extends MethodVisitor {
         } else {
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         }
+    }
+
+    private void emitHookedCall(
+            Rules.Target hook, int opcode, String type, String name, String descriptor, boolean isInterface) {
+        switch (hook.role()) {
+            case REPLACEMENT -> emitHook(hook);
+            case LAST_ARGUMENT -> {
+                emitHook(hook);
+                int end = hook.descriptor().indexOf(')');
+                var oldParameter = hook.descriptor().substring(1, end);
+                var newParameter = hook.descriptor().substring(end + 1);
+                var overload = descriptor.replace(oldParameter + ")", newParameter + ")");
+                super.visitMethodInsn(opcode, type, name, overload, isInterface);
+            }
+            case RESULT -> {
+                super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+                emitHook(hook);
+                var result = name.equals("<init>") ? Type.getObjectType(type) : Type.getReturnType(descriptor);
+                if (result.getSort() == Type.OBJECT) {
+                    super.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
+                }
+            }
+        }
+    }
+
+    private void emitHook(Rules.Target hook) {
+        classRewriter.markChanged();
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), hook.descriptor(), false);
     }
 
     /**
@@ -172,6 +202,9 @@ final class MethodRewriter extends MethodVisitor {
         if (createsForbiddenObject && !isRealWorld) {
             emitRejection("new " + type);
         }
+        if (opcode == Opcodes.NEW && type.equals(superName)) {
+            pendingInstances++;
+        }
         var replacement = opcode == Opcodes.NEW ? replacement(type) : null;
         if (replacement != null) {
             classRewriter.markChanged();
@@ -189,21 +222,26 @@ final class MethodRewriter extends MethodVisitor {
         return isRealWorld || keepsSuperclass ? null : Rules.replacement(type);
     }
 
-    /** Calls the constructor of the replacement class, or passes a simulated seed or time, if a rule asks for it. */
-    private void emitConstructorCall(String type, String descriptor, boolean isInterface) {
+    /** Calls the constructor of the replacement class, or adapts the call, if a rule asks for it. */
+    private void emitConstructorCall(String type, String descriptor) {
+        boolean isSuperCall = type.equals(superName) && pendingInstances == 0;
+        if (type.equals(superName) && !isSuperCall) {
+            pendingInstances--;
+        }
         var replacement = replacement(type);
-        if (replacement != null) {
-            super.visitMethodInsn(Opcodes.INVOKESPECIAL, replacement, "<init>", descriptor, false);
-            return;
+        var hook = replacement == null ? Rules.findHook(type, "<init>", descriptor) : null;
+        if (hook == null) {
+            var owner = replacement == null ? type : replacement;
+            super.visitMethodInsn(Opcodes.INVOKESPECIAL, owner, "<init>", descriptor, false);
+        } else if (isSuperCall && hook.role() == Rules.Role.RESULT) {
+            // Unlike new, super(...) leaves no object on the operand stack.
+            super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, "<init>", descriptor, false);
+            super.visitVarInsn(Opcodes.ALOAD, 0);
+            emitHook(hook);
+            super.visitInsn(Opcodes.POP);
+        } else {
+            emitHookedCall(hook, Opcodes.INVOKESPECIAL, type, "<init>", descriptor, false);
         }
-        var seedHook = descriptor.equals("()V") ? Rules.seedHook(type) : null;
-        if (seedHook == null) {
-            super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, "<init>", descriptor, isInterface);
-            return;
-        }
-        classRewriter.markChanged();
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, seedHook.owner(), seedHook.name(), seedHook.descriptor(), false);
-        super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, "<init>", "(J)V", false);
     }
 
     /**
@@ -220,7 +258,7 @@ final class MethodRewriter extends MethodVisitor {
                 newArguments[i] = hook;
                 boolean becameStatic = hook.getTag() != handle.getTag();
                 if (becameStatic && bootstrap.getOwner().equals(LAMBDA_METAFACTORY)) {
-                    callSiteDescriptor = withReceiverType(descriptor, Type.getArgumentTypes(hook.getDesc())[0]);
+                    callSiteDescriptor = withReceiverType(descriptor, hook);
                 }
             }
         }
@@ -231,30 +269,31 @@ final class MethodRewriter extends MethodVisitor {
      * Changes the type of a bound receiver, as in {@code future::get}, to the exact parameter type of the static hook.
      * The lambda metafactory requires an exact match.
      */
-    private static String withReceiverType(String descriptor, Type receiver) {
+    private static String withReceiverType(String descriptor, Handle hook) {
         var capturedTypes = Type.getArgumentTypes(descriptor);
         if (capturedTypes.length == 0) {
             return descriptor;
         }
-        capturedTypes[0] = receiver;
+        capturedTypes[0] = Type.getArgumentTypes(hook.getDesc())[0];
         return Type.getMethodDescriptor(Type.getReturnType(descriptor), capturedTypes);
     }
 
-    /** Returns the handle of the hook or replacement class and marks the class as changed, or else the given handle. */
+    /** Returns the handle of the replacement class, the hook or a bridge, or else the given handle. */
     private Handle redirectHandle(Handle handle) {
-        if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
-            var replacement = Rules.replacement(handle.getOwner());
-            if (replacement == null) {
-                return handle;
-            }
+        var type = handle.getOwner();
+        var name = handle.getName();
+        var replacement = handle.getTag() == Opcodes.H_NEWINVOKESPECIAL ? Rules.replacement(type) : null;
+        if (replacement != null) {
             classRewriter.markChanged();
-            return new Handle(handle.getTag(), replacement, handle.getName(), handle.getDesc(), false);
+            return new Handle(handle.getTag(), replacement, name, handle.getDesc(), false);
         }
-        var target = classRewriter.findHook(handle.getOwner(), handle.getName(), handle.getDesc());
-        if (target == null) {
-            return handle;
+        var target = classRewriter.findHook(type, name, handle.getDesc());
+        if (target != null && target.role() == Rules.Role.REPLACEMENT) {
+            classRewriter.markChanged();
+            return new Handle(Opcodes.H_INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
         }
-        classRewriter.markChanged();
-        return new Handle(Opcodes.H_INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
+        boolean isChecked = Rules.isForbidden(type, name) || Rules.unsupportedMessage(type, name) != null;
+        boolean isAdapted = target != null || Rules.needsExecutor(type, name, handle.getDesc());
+        return isChecked || isAdapted ? classRewriter.addBridge(handle) : handle;
     }
 }

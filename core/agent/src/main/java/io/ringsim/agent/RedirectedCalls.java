@@ -2,6 +2,7 @@ package io.ringsim.agent;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,14 @@ import org.jspecify.annotations.Nullable;
  * declares the hook, and {@code owner} is the type that the call instruction names.
  */
 final class RedirectedCalls {
+    /** The types outside {@code java.util.concurrent} whose redirected methods an application's class can inherit. */
+    private static final List<String> EXTENSIBLE_TYPES = List.of(
+            "java/util/TimerTask",
+            "java/util/Calendar",
+            "java/time/Clock",
+            "java/time/chrono/Chronology",
+            "java/security/SecureRandom");
+
     private final Map<String, Rules.Target> targets = new LinkedHashMap<>();
     private final Set<String> inspectedOwners = new HashSet<>();
     private final Set<String> inheritableMethods = new HashSet<>();
@@ -54,6 +63,18 @@ final class RedirectedCalls {
         add(owner, method.substring(0, nameLength), descriptor, target);
     }
 
+    /**
+     * Keeps calls of methods or constructors, and has a hook adapt them.
+     *
+     * @param methods each a name followed by a descriptor
+     */
+    void addAdapted(Rules.Target hook, String owner, String... methods) {
+        for (String method : methods) {
+            int nameLength = method.indexOf('(');
+            add(owner, method.substring(0, nameLength), method.substring(nameLength), hook);
+        }
+    }
+
     /** Returns the descriptor with an additional first parameter of type {@code receiverType}. */
     static String withReceiver(String receiverType, String descriptor) {
         return "(L" + receiverType + ";" + descriptor.substring(1);
@@ -72,7 +93,7 @@ final class RedirectedCalls {
             return !name.equals("start"); // ClassRewriter gives each subclass an override of start
         }
         boolean isConcurrencyType = owner.startsWith(TypeNames.CONCURRENT) && !owner.endsWith("Random");
-        return isConcurrencyType || owner.equals("java/util/TimerTask");
+        return isConcurrencyType || (EXTENSIBLE_TYPES.contains(owner) && !name.equals("<init>"));
     }
 
     /** Marks a type whose call sites have to be inspected, even if none of its methods is redirected. */
@@ -95,8 +116,11 @@ final class RedirectedCalls {
 
     Map<String, String> hooksByCall() {
         var hooksByCall = new LinkedHashMap<String, String>();
-        targets.forEach((call, hook) ->
-                hooksByCall.put(call, hook.owner().replace('/', '.') + "." + hook.name() + hook.descriptor()));
+        targets.forEach((call, hook) -> {
+            if (hook.role() == Rules.Role.REPLACEMENT) {
+                hooksByCall.put(call, hook.owner().replace('/', '.') + "." + hook.name() + hook.descriptor());
+            }
+        });
         return hooksByCall;
     }
 }

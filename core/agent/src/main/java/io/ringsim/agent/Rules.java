@@ -5,10 +5,8 @@ import static io.ringsim.agent.TypeNames.COMPLETION_STAGE;
 import static io.ringsim.agent.TypeNames.COUNTER_HOOKS;
 import static io.ringsim.agent.TypeNames.EXECUTOR;
 import static io.ringsim.agent.TypeNames.HOOKS;
-import static io.ringsim.agent.TypeNames.RANDOM_HOOKS;
 import static io.ringsim.agent.TypeNames.SOCKET_HOOKS;
 import static io.ringsim.agent.TypeNames.THREAD_HOOKS;
-import static io.ringsim.agent.TypeNames.TIME_HOOKS;
 
 import java.util.List;
 import java.util.Map;
@@ -72,8 +70,22 @@ public final class Rules {
 
     private static final RedirectedCalls CALLS = new RedirectedCalls();
 
-    /** The hook that replaces a call. */
-    record Target(String owner, String name, String descriptor) {}
+    /** The hook for a call. */
+    record Target(String owner, String name, String descriptor, Role role) {
+        Target(String owner, String name, String descriptor) {
+            this(owner, name, descriptor, Role.REPLACEMENT);
+        }
+    }
+
+    /** What a hook does to its call. */
+    enum Role {
+        /** The hook is called instead. */
+        REPLACEMENT,
+        /** The hook converts the last argument, or adds one if it has no parameter. The matching overload is called. */
+        LAST_ARGUMENT,
+        /** The call stays, and its result or new object passes through the hook. */
+        RESULT
+    }
 
     private Rules() {}
 
@@ -201,7 +213,6 @@ public final class Rules {
     static boolean mayRedirect(String className) {
         return CALLS.isInspected(className)
                 || replacement(className) != null
-                || seedHook(className) != null
                 || className.startsWith("java/util/"); // for Collection.parallelStream
     }
 
@@ -228,25 +239,13 @@ public final class Rules {
      * replaced.
      */
     static String superclassFor(String type) {
-        boolean isRandomGenerator = type.equals("java/util/Random") || type.equals("java/security/SecureRandom");
-        var replacement = isRandomGenerator ? null : replacement(type);
+        // A subclass of Random gets a seed instead, because it may override the methods that WorldRandom relies on.
+        var replacement = type.equals("java/util/Random") ? null : replacement(type);
         return replacement == null ? type : replacement;
     }
 
     static boolean isReplacedAsSuperclass(String type) {
         return !superclassFor(type).equals(type);
-    }
-
-    /**
-     * Returns the hook that supplies the time or seed for a no-argument constructor that would read it from the system,
-     * or null for other types.
-     */
-    static @Nullable Target seedHook(String type) {
-        return switch (type) {
-            case "java/util/Date" -> new Target(TIME_HOOKS, "currentTimeMillis", "()J");
-            case "java/util/Random", "java/util/SplittableRandom" -> new Target(RANDOM_HOOKS, "seed", "()J");
-            default -> null;
-        };
     }
 
     /** Returns whether the method or constructor uses the real network or starts a process. */
@@ -269,7 +268,7 @@ public final class Rules {
         return descriptor.replace(")", EXECUTOR + ")");
     }
 
-    /** Returns every redirected call, mapped to the static method that replaces it. */
+    /** Returns every call that a hook replaces, mapped to that static method. */
     public static Map<String, String> all() {
         return CALLS.hooksByCall();
     }

@@ -5,17 +5,29 @@ import static io.ringsim.agent.TypeNames.RANDOM_HOOKS;
 import static io.ringsim.agent.TypeNames.THREAD_HOOKS;
 import static io.ringsim.agent.TypeNames.TIME_HOOKS;
 
+import io.ringsim.agent.Rules.Role;
+import io.ringsim.agent.Rules.Target;
+import java.util.List;
+
 /** The redirection rules for calls that read the clock, generate random numbers, or have a nondeterministic order. */
 final class TimeRules {
     /** The most elements or entries for which {@code Set.of} and {@code Map.of} have an overload without varargs. */
     private static final int MAX_FACTORY_ARITY = 10;
 
+    private static final String GENERATOR = "java/util/random/RandomGenerator";
+    private static final String CLOCK = "Ljava/time/Clock;";
+    private static final String ZONE = "Ljava/time/ZoneId;";
+
     private TimeRules() {}
 
     static void addTo(RedirectedCalls calls) {
         addClocks(calls);
+        addCurrentDates(calls);
+        addCalendars(calls);
         addPreemptiveTimeouts(calls);
         addRandomSources(calls);
+        addGeneratorFactories(calls);
+        addRandomMethods(GENERATOR, calls);
         addRandomMethods("java/util/Random", calls);
         addRandomMethods("java/util/concurrent/ThreadLocalRandom", calls);
         addImmutableCollections(calls);
@@ -40,21 +52,52 @@ final class TimeRules {
         calls.addStaticAs(TIME_HOOKS, "java/time/Clock", "systemUTC", "()Ljava/time/Clock;", "clock");
         calls.addStaticAs(TIME_HOOKS, "java/time/Clock", "systemDefaultZone", "()Ljava/time/Clock;", "clockHere");
         calls.addStaticAs(TIME_HOOKS, "java/time/Clock", "system", "(Ljava/time/ZoneId;)Ljava/time/Clock;", "clock");
-        for (String type : new String[] {
-            "LocalDate",
-            "LocalTime",
-            "LocalDateTime",
-            "ZonedDateTime",
-            "OffsetDateTime",
-            "OffsetTime",
-            "Year",
-            "YearMonth",
-            "MonthDay"
-        }) {
-            String owner = "java/time/" + type;
-            String hook = Character.toLowerCase(type.charAt(0)) + type.substring(1);
-            calls.addStaticAs(TIME_HOOKS, owner, "now", "()L" + owner + ";", hook);
-            calls.addStaticAs(TIME_HOOKS, owner, "now", "(Ljava/time/ZoneId;)L" + owner + ";", hook);
+        for (String tick : List.of("tickMillis", "tickSeconds", "tickMinutes")) {
+            calls.addStatic(TIME_HOOKS, "java/time/Clock", tick, "(" + ZONE + ")" + CLOCK);
+        }
+        calls.addStatic(TIME_HOOKS, "java/time/InstantSource", "system", "()Ljava/time/InstantSource;");
+        String jvm = "java/lang/management/RuntimeMXBean";
+        calls.addAdapted(new Target(TIME_HOOKS, "uptime", "(J)J", Role.RESULT), jvm, "getUptime()J");
+        calls.addAdapted(new Target(TIME_HOOKS, "startTime", "(J)J", Role.RESULT), jvm, "getStartTime()J");
+    }
+
+    private static void addCurrentDates(RedirectedCalls calls) {
+        for (String type : List.of("LocalDate", "LocalTime", "LocalDateTime", "Year", "YearMonth", "MonthDay")) {
+            addClockArgument(calls, "java/time/" + type, "now", "java/time/" + type);
+        }
+        for (String type : List.of("ZonedDateTime", "OffsetDateTime", "OffsetTime")) {
+            addClockArgument(calls, "java/time/" + type, "now", "java/time/" + type);
+        }
+        String chrono = "java/time/chrono/";
+        for (String calendar : List.of("Hijrah", "Japanese", "Minguo", "ThaiBuddhist")) {
+            String date = chrono + calendar + "Date";
+            addClockArgument(calls, date, "now", date);
+            addClockArgument(calls, chrono + calendar + "Chronology", "dateNow", date);
+        }
+        addClockArgument(calls, chrono + "IsoChronology", "dateNow", "java/time/LocalDate");
+        addClockArgument(calls, chrono + "Chronology", "dateNow", chrono + "ChronoLocalDate");
+        addClockArgument(calls, chrono + "AbstractChronology", "dateNow", chrono + "ChronoLocalDate");
+    }
+
+    /** Redirects a method that takes nothing or a time zone to its overload that takes a clock. */
+    private static void addClockArgument(RedirectedCalls calls, String owner, String name, String result) {
+        var clockHere = new Target(TIME_HOOKS, "clockHere", "()" + CLOCK, Role.LAST_ARGUMENT);
+        var clockOfZone = new Target(TIME_HOOKS, "clock", "(" + ZONE + ")" + CLOCK, Role.LAST_ARGUMENT);
+        calls.addAdapted(clockHere, owner, name + "()L" + result + ";");
+        calls.addAdapted(clockOfZone, owner, name + "(" + ZONE + ")L" + result + ";");
+    }
+
+    private static void addCalendars(RedirectedCalls calls) {
+        var millis = new Target(TIME_HOOKS, "currentTimeMillis", "()J", Role.LAST_ARGUMENT);
+        calls.addAdapted(millis, "java/util/Date", "<init>()V");
+        String calendar = "Ljava/util/Calendar;";
+        var setToNow = new Target(TIME_HOOKS, "setToNow", "(" + calendar + ")" + calendar, Role.RESULT);
+        String zone = "Ljava/util/TimeZone;";
+        String locale = "Ljava/util/Locale;";
+        for (String parameters : List.of("", zone, locale, zone + locale)) {
+            String getInstance = "getInstance(" + parameters + ")" + calendar;
+            calls.addAdapted(setToNow, "java/util/Calendar", getInstance);
+            calls.addAdapted(setToNow, "java/util/GregorianCalendar", getInstance, "<init>(" + parameters + ")V");
         }
     }
 
@@ -62,27 +105,45 @@ final class TimeRules {
         calls.addStatic(RANDOM_HOOKS, "java/lang/Math", "random", "()D");
         calls.addStaticAs(RANDOM_HOOKS, "java/lang/StrictMath", "random", "()D", "random");
         calls.addStatic(RANDOM_HOOKS, "java/util/UUID", "randomUUID", "()Ljava/util/UUID;");
-        calls.addStatic(RANDOM_HOOKS, "java/util/Collections", "shuffle", "(Ljava/util/List;)V");
-        calls.addStatic(RANDOM_HOOKS, "java/util/Collections", "shuffle", "(Ljava/util/List;Ljava/util/Random;)V");
-        String generator = "Ljava/util/random/RandomGenerator;";
-        calls.addStaticAs(
-                RANDOM_HOOKS, "java/util/random/RandomGenerator", "getDefault", "()" + generator, "randomGenerator");
-        calls.addStaticAs(
-                RANDOM_HOOKS,
-                "java/util/random/RandomGenerator",
-                "of",
-                "(Ljava/lang/String;)" + generator,
-                "randomGenerator");
-        String secureRandom = "Ljava/security/SecureRandom;";
-        calls.addStaticAs(
-                RANDOM_HOOKS, "java/security/SecureRandom", "getInstanceStrong", "()" + secureRandom, "secureRandom");
-        calls.addStaticAs(
-                RANDOM_HOOKS,
-                "java/security/SecureRandom",
-                "getInstance",
-                "(Ljava/lang/String;)" + secureRandom,
-                "secureRandom");
+        calls.addStatic(RANDOM_HOOKS, "java/security/SecureRandom", "getSeed", "(I)[B");
         calls.addVirtual(RANDOM_HOOKS, "java/lang/Runtime", "availableProcessors", "()I");
+        String collections = "java/util/Collections";
+        calls.addStatic(RANDOM_HOOKS, collections, "shuffle", "(Ljava/util/List;)V");
+        calls.addStatic(RANDOM_HOOKS, collections, "shuffle", "(Ljava/util/List;L" + GENERATOR + ";)V");
+
+        // The JDK's own calls on a ThreadLocalRandom are not redirected, so it must not receive one.
+        String random = "Ljava/util/Random;";
+        var argument = new Target(RANDOM_HOOKS, "asArgument", "(" + random + ")" + random, Role.LAST_ARGUMENT);
+        calls.addAdapted(argument, collections, "shuffle(Ljava/util/List;" + random + ")V");
+        calls.addAdapted(argument, "java/math/BigInteger", "<init>(I" + random + ")V", "<init>(II" + random + ")V");
+        calls.addAdapted(argument, "java/math/BigInteger", "probablePrime(I" + random + ")Ljava/math/BigInteger;");
+    }
+
+    private static void addGeneratorFactories(RedirectedCalls calls) {
+        var seed = new Target(RANDOM_HOOKS, "seed", "()J", Role.LAST_ARGUMENT);
+        calls.addAdapted(seed, "java/util/Random", "<init>()V");
+        calls.addAdapted(seed, "java/util/SplittableRandom", "<init>()V");
+
+        String generator = "L" + GENERATOR + ";";
+        String name = "Ljava/lang/String;";
+        var unseeded = new Target(RANDOM_HOOKS, "unseeded", "(" + generator + ")" + generator, Role.RESULT);
+        calls.addAdapted(unseeded, GENERATOR + "Factory", "create()" + generator);
+        calls.addAdapted(unseeded, GENERATOR, "getDefault()" + generator, "of(" + name + ")" + generator);
+        for (String kind : List.of("Streamable", "Splittable", "Jumpable", "Leapable", "ArbitrarilyJumpable")) {
+            String owner = GENERATOR + "$" + kind + "Generator";
+            calls.addAdapted(unseeded, owner, "of(" + name + ")L" + owner + ";");
+        }
+
+        String secureRandom = "java/security/SecureRandom";
+        var secure = new Target(RANDOM_HOOKS, "wrapIfSecure", "(" + generator + ")" + generator, Role.RESULT);
+        calls.addAdapted(secure, GENERATOR + "Factory", "create([B)" + generator);
+        calls.addAdapted(secure, secureRandom, "getInstanceStrong()L" + secureRandom + ";");
+        for (String algorithm : List.of(name, name + "Ljava/security/SecureRandomParameters;")) {
+            for (String provider : List.of("", name, "Ljava/security/Provider;")) {
+                calls.addAdapted(
+                        secure, secureRandom, "getInstance(" + algorithm + provider + ")L" + secureRandom + ";");
+            }
+        }
     }
 
     private static void addRandomMethods(String owner, RedirectedCalls calls) {
@@ -94,11 +155,15 @@ final class TimeRules {
             "nextLong(J)J",
             "nextLong(JJ)J",
             "nextFloat()F",
+            "nextFloat(F)F",
+            "nextFloat(FF)F",
             "nextDouble()D",
             "nextDouble(D)D",
             "nextDouble(DD)D",
             "nextBoolean()Z",
             "nextGaussian()D",
+            "nextGaussian(DD)D",
+            "nextExponential()D",
             "nextBytes([B)V",
             "ints()Ljava/util/stream/IntStream;",
             "ints(J)Ljava/util/stream/IntStream;",
@@ -106,10 +171,15 @@ final class TimeRules {
             "ints(JII)Ljava/util/stream/IntStream;",
             "longs()Ljava/util/stream/LongStream;",
             "longs(J)Ljava/util/stream/LongStream;",
+            "longs(JJ)Ljava/util/stream/LongStream;",
+            "longs(JJJ)Ljava/util/stream/LongStream;",
             "doubles()Ljava/util/stream/DoubleStream;",
-            "doubles(J)Ljava/util/stream/DoubleStream;"
+            "doubles(J)Ljava/util/stream/DoubleStream;",
+            "doubles(DD)Ljava/util/stream/DoubleStream;",
+            "doubles(JDD)Ljava/util/stream/DoubleStream;",
+            "equiDoubles(DDZZ)Ljava/util/stream/DoubleStream;"
         }) {
-            calls.addInherited(RANDOM_HOOKS, owner, "java/util/Random", method);
+            calls.addInherited(RANDOM_HOOKS, owner, GENERATOR, method);
         }
     }
 

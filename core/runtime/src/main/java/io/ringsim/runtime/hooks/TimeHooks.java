@@ -1,22 +1,19 @@
 package io.ringsim.runtime.hooks;
 
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.VirtualClock;
 import io.ringsim.runtime.World;
+import java.io.Serializable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.MonthDay;
-import java.time.OffsetDateTime;
-import java.time.OffsetTime;
-import java.time.Year;
-import java.time.YearMonth;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hooks that the Java agent calls in place of the JDK's clocks. On a simulation thread they return virtual time, with
@@ -27,7 +24,7 @@ import org.apiguardian.api.API;
 public final class TimeHooks {
     static final long NANOS_PER_MILLI = 1_000_000;
 
-    private static final Clock UTC = new HookedClock(ZoneOffset.UTC);
+    private static final Clock UTC = new HookedClock(Clock.systemUTC());
 
     /**
      * The minimum sleep in nanoseconds, as on Linux. Without it, a loop that polls the clock would never see time
@@ -66,94 +63,70 @@ public final class TimeHooks {
     }
 
     public static Clock clock(ZoneId zone) {
-        return new HookedClock(zone);
+        return ZoneOffset.UTC.equals(zone) ? UTC : new HookedClock(Clock.system(zone));
     }
 
     /** Replaces {@code Clock.systemDefaultZone}. */
     public static Clock clockHere() {
-        return new HookedClock(defaultZone());
+        return World.current() == null ? new HookedClock(Clock.systemDefaultZone()) : UTC;
     }
 
-    public static LocalDate localDate() {
-        return LocalDate.now(clockHere());
+    public static Clock tickMillis(ZoneId zone) {
+        return Clock.tick(clock(zone), Duration.ofMillis(1));
     }
 
-    public static LocalDate localDate(ZoneId zone) {
-        return LocalDate.now(clock(zone));
+    public static Clock tickSeconds(ZoneId zone) {
+        return Clock.tick(clock(zone), Duration.ofSeconds(1));
     }
 
-    public static LocalTime localTime() {
-        return LocalTime.now(clockHere());
+    public static Clock tickMinutes(ZoneId zone) {
+        return Clock.tick(clock(zone), Duration.ofMinutes(1));
     }
 
-    public static LocalTime localTime(ZoneId zone) {
-        return LocalTime.now(clock(zone));
+    /** Replaces {@code InstantSource.system}. */
+    public static InstantSource system() {
+        return HookedSource.INSTANCE;
     }
 
-    public static LocalDateTime localDateTime() {
-        return LocalDateTime.now(clockHere());
+    /** Sets a new calendar, which has read the system clock, to virtual time. */
+    public static Calendar setToNow(Calendar calendar) {
+        if (World.current() != null) {
+            calendar.setTimeInMillis(currentTimeMillis());
+        }
+        return calendar;
     }
 
-    public static LocalDateTime localDateTime(ZoneId zone) {
-        return LocalDateTime.now(clock(zone));
+    /** Filters the result of {@code RuntimeMXBean.getUptime}. */
+    public static long uptime(long realMillis) {
+        return World.current() == null ? realMillis : nanoTime() / NANOS_PER_MILLI;
     }
 
-    public static ZonedDateTime zonedDateTime() {
-        return ZonedDateTime.now(clockHere());
+    /** Filters the result of {@code RuntimeMXBean.getStartTime}. */
+    public static long startTime(long realMillis) {
+        return World.current() == null ? realMillis : VirtualClock.EPOCH.toEpochMilli();
     }
 
-    public static ZonedDateTime zonedDateTime(ZoneId zone) {
-        return ZonedDateTime.now(clock(zone));
-    }
-
-    public static OffsetDateTime offsetDateTime() {
-        return OffsetDateTime.now(clockHere());
-    }
-
-    public static OffsetDateTime offsetDateTime(ZoneId zone) {
-        return OffsetDateTime.now(clock(zone));
-    }
-
-    public static OffsetTime offsetTime() {
-        return OffsetTime.now(clockHere());
-    }
-
-    public static OffsetTime offsetTime(ZoneId zone) {
-        return OffsetTime.now(clock(zone));
-    }
-
-    public static Year year() {
-        return Year.now(clockHere());
-    }
-
-    public static Year year(ZoneId zone) {
-        return Year.now(clock(zone));
-    }
-
-    public static YearMonth yearMonth() {
-        return YearMonth.now(clockHere());
-    }
-
-    public static YearMonth yearMonth(ZoneId zone) {
-        return YearMonth.now(clock(zone));
-    }
-
-    public static MonthDay monthDay() {
-        return MonthDay.now(clockHere());
-    }
-
-    public static MonthDay monthDay(ZoneId zone) {
-        return MonthDay.now(clock(zone));
-    }
-
-    /** Sleeps in virtual time. */
+    /** Sleeps in virtual time. As in the JDK, a negative duration returns at once, and a huge one never ends. */
     public static void sleep(Duration duration) throws InterruptedException {
         var world = World.current();
-        if (world == null) {
-            long millis = duration.toMillis();
-            Thread.sleep(millis, (int) (duration.toNanos() - millis * NANOS_PER_MILLI));
+        if (world == null || duration.isNegative()) {
+            Thread.sleep(duration);
         } else {
-            WaitHooks.await(world, () -> false, Math.max(duration.toNanos(), MIN_SLEEP_NANOS), "Thread.sleep");
+            long nanos = Math.max(TimeUnit.NANOSECONDS.convert(duration), MIN_SLEEP_NANOS);
+            WaitHooks.await(world, () -> false, nanos, "Thread.sleep");
+        }
+    }
+
+    public static void sleep(long millis) throws InterruptedException {
+        sleep(millis, /* nanos= */ 0);
+    }
+
+    public static void sleep(long millis, int nanos) throws InterruptedException {
+        boolean isRejectedByJdk = millis < 0 || nanos < 0 || nanos >= NANOS_PER_MILLI;
+        if (World.current() == null || isRejectedByJdk) {
+            Thread.sleep(millis, nanos);
+        } else {
+            sleep(Duration.ofMillis(millis).plusNanos(nanos));
         }
     }
 
@@ -177,41 +150,67 @@ public final class TimeHooks {
         }
     }
 
-    public static void sleep(long millis) throws InterruptedException {
-        sleep(Duration.ofMillis(millis));
-    }
-
-    public static void sleep(long millis, int nanos) throws InterruptedException {
-        sleep(Duration.ofMillis(millis).plusNanos(nanos));
-    }
-
-    private static ZoneId defaultZone() {
-        return World.current() == null ? ZoneId.systemDefault() : ZoneOffset.UTC;
-    }
-
     /**
      * A clock that looks up the current simulation on every read, because applications keep clocks in static fields.
+     * In all else it behaves like the system clock that it wraps.
      */
-    private static final class HookedClock extends Clock {
-        private final ZoneId zone;
+    private static final class HookedClock extends Clock implements Serializable {
+        private static final long serialVersionUID = 1L;
 
-        private HookedClock(ZoneId zone) {
-            this.zone = zone;
+        private final Clock real;
+
+        private HookedClock(Clock real) {
+            this.real = real;
         }
 
         @Override
         public ZoneId getZone() {
-            return zone;
+            return real.getZone();
         }
 
         @Override
-        public Clock withZone(ZoneId other) {
-            return new HookedClock(other);
+        public Clock withZone(ZoneId zone) {
+            return zone.equals(getZone()) ? this : new HookedClock(real.withZone(zone));
         }
 
         @Override
         public Instant instant() {
             return TimeHooks.instant();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof HookedClock clock && real.equals(clock.real);
+        }
+
+        @Override
+        public int hashCode() {
+            return real.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return real.toString();
+        }
+    }
+
+    /** The counterpart of {@link HookedClock} without a time zone. */
+    private enum HookedSource implements InstantSource {
+        INSTANCE;
+
+        @Override
+        public Instant instant() {
+            return TimeHooks.instant();
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            return clock(zone);
+        }
+
+        @Override
+        public String toString() {
+            return InstantSource.system().toString();
         }
     }
 }
