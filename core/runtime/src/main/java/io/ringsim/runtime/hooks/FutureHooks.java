@@ -40,6 +40,12 @@ public final class FutureHooks {
         return STAGE_EXECUTOR;
     }
 
+    /** Returns {@link #executor}, unless the stage is a future that overrides {@code defaultExecutor}. */
+    public static Executor executorOf(@Nullable Object stage) {
+        var executor = stage instanceof CompletableFuture<?> future ? future.defaultExecutor() : null;
+        return executor == null || executor.equals(COMMON_POOL) ? STAGE_EXECUTOR : executor;
+    }
+
     public static ExecutionContextExecutor global() {
         return GLOBAL_CONTEXT;
     }
