@@ -14,7 +14,8 @@ import org.objectweb.asm.Type;
 final class MethodRewriter extends MethodVisitor {
     static final String REAL_WORLD = "Lio/ringsim/runtime/RealWorld;";
     private static final String LAMBDA_METAFACTORY = "java/lang/invoke/LambdaMetafactory";
-    private static final String EXECUTOR_HOOK_DESCRIPTOR = "()Ljava/util/concurrent/Executor;";
+    private static final Rules.Target EXECUTOR_HOOK =
+            new Rules.Target(TypeNames.FUTURE_HOOKS, "executorOf", "(Ljava/lang/Object;)" + TypeNames.EXECUTOR);
 
     private final ClassRewriter classRewriter;
     private final String superName;
@@ -49,7 +50,7 @@ final class MethodRewriter extends MethodVisitor {
         } else if (isRealWorld) {
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         } else {
-            emitChecks(type, name);
+            emitChecks(type, name, descriptor);
             emitRedirectedCall(opcode, type, name, descriptor, isInterface);
         }
     }
@@ -70,11 +71,11 @@ final class MethodRewriter extends MethodVisitor {
     }
 
     /** Emits the hooks that precede a forbidden, unsupported or reflective call. */
-    private void emitChecks(String type, String name) {
+    private void emitChecks(String type, String name, String descriptor) {
         if (Rules.isForbidden(type, name)) {
             emitRejection(type + "." + name);
         }
-        var unsupportedMessage = Rules.unsupportedMessage(type, name);
+        var unsupportedMessage = Rules.unsupportedMessage(type, name, descriptor);
         if (unsupportedMessage != null) {
             classRewriter.markChanged();
             super.visitLdcInsn(unsupportedMessage);
@@ -98,12 +99,23 @@ final class MethodRewriter extends MethodVisitor {
         if (target != null) {
             emitHookedCall(target, opcode, type, name, descriptor, isInterface);
         } else if (Rules.needsExecutor(type, name, descriptor)) {
-            classRewriter.markChanged();
-            super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, TypeNames.FUTURE_HOOKS, "executor", EXECUTOR_HOOK_DESCRIPTOR, false);
+            emitCopyOfReceiver(Type.getArgumentCount(descriptor));
+            emitHook(EXECUTOR_HOOK);
             super.visitMethodInsn(opcode, type, name, Rules.withExecutor(descriptor), isInterface);
         } else {
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+        }
+    }
+
+    /** Pushes the receiver that lies below one or two object arguments. */
+    private void emitCopyOfReceiver(int arguments) {
+        if (arguments == 1) {
+            super.visitInsn(Opcodes.DUP2);
+            super.visitInsn(Opcodes.POP);
+        } else {
+            super.visitInsn(Opcodes.DUP2_X1);
+            super.visitInsn(Opcodes.POP2);
+            super.visitInsn(Opcodes.DUP_X2);
         }
     }
 
@@ -253,7 +265,9 @@ final class MethodRewriter extends MethodVisitor {
         var newArguments = arguments.clone();
         var callSiteDescriptor = descriptor;
         for (int i = 0; i < newArguments.length; i++) {
-            if (!isRealWorld && newArguments[i] instanceof Handle handle) {
+            if (!isRealWorld
+                    && newArguments[i] instanceof Handle handle
+                    && handle.getTag() != Opcodes.H_INVOKESPECIAL) {
                 var hook = redirectHandle(handle);
                 newArguments[i] = hook;
                 boolean becameStatic = hook.getTag() != handle.getTag();
@@ -292,7 +306,8 @@ final class MethodRewriter extends MethodVisitor {
             classRewriter.markChanged();
             return new Handle(Opcodes.H_INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
         }
-        boolean isChecked = Rules.isForbidden(type, name) || Rules.unsupportedMessage(type, name) != null;
+        boolean isChecked =
+                Rules.isForbidden(type, name) || Rules.unsupportedMessage(type, name, handle.getDesc()) != null;
         boolean isAdapted = target != null || Rules.needsExecutor(type, name, handle.getDesc());
         return isChecked || isAdapted ? classRewriter.addBridge(handle) : handle;
     }

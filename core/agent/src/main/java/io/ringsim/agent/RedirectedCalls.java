@@ -16,6 +16,7 @@ final class RedirectedCalls {
     private static final List<String> EXTENSIBLE_TYPES = List.of(
             "java/util/TimerTask",
             "java/util/Calendar",
+            "java/math/BigInteger",
             "java/time/Clock",
             "java/time/chrono/Chronology",
             "java/security/SecureRandom");

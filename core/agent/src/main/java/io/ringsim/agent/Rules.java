@@ -158,7 +158,7 @@ public final class Rules {
     }
 
     /** Returns the error message for a call that would stall or leave a simulation, or null for any other call. */
-    static @Nullable String unsupportedMessage(String owner, String name) {
+    static @Nullable String unsupportedMessage(String owner, String name, String descriptor) {
         if (!owner.startsWith(TypeNames.CONCURRENT)) {
             return null;
         }

@@ -68,7 +68,7 @@ public final class TimeHooks {
 
     /** Replaces {@code Clock.systemDefaultZone}. */
     public static Clock clockHere() {
-        return World.current() == null ? new HookedClock(Clock.systemDefaultZone()) : UTC;
+        return World.current() == null ? clock(ZoneId.systemDefault()) : UTC;
     }
 
     public static Clock tickMillis(ZoneId zone) {

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 public class WorldSecureRandom extends SecureRandom {
     private static final long serialVersionUID = 1L;
 
-    /** The wrapped generator's algorithm. A subclass does not report it, as in the JDK. */
-    private String algorithm = super.getAlgorithm();
-
     /** Null if a subclass has a custom source. */
     private @Nullable Source source;
 
@@ -36,9 +33,6 @@ public class WorldSecureRandom extends SecureRandom {
         var source = new Source(real);
         super(source, real.getProvider());
         this.source = source;
-        if (getClass() == WorldSecureRandom.class) {
-            algorithm = real.getAlgorithm();
-        }
     }
 
     /** Creates the generator of a subclass that has a custom source, which is not replaced. */
@@ -46,9 +40,11 @@ public class WorldSecureRandom extends SecureRandom {
         super(source, provider);
     }
 
+    /** Returns the algorithm of the wrapped generator. A subclass does not report it, as in the JDK. */
     @Override
     public String getAlgorithm() {
-        return algorithm;
+        boolean isSubclass = getClass() != WorldSecureRandom.class;
+        return source == null || isSubclass ? super.getAlgorithm() : source.real.getAlgorithm();
     }
 
     /** Keeps no second value in a simulation, unlike {@code Random}, because the next simulation would receive it. */
