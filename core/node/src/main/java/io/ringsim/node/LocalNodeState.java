@@ -38,6 +38,7 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
     private final NodeId node;
     private final boolean forgetsStreamedRanges;
     private final boolean mayShareTokens;
+    private final boolean staysOutAfterEviction;
     private final int startGeneration;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super Node.Event> eventListener;
@@ -60,6 +61,7 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
         this.node = settings.node();
         this.record = record;
         this.mayShareTokens = !settings.operations().rules().has(Improvement.DISTINCT_TOKENS);
+        this.staysOutAfterEviction = settings.operations().rules().has(Improvement.EVICTED_NODES_STAY_OUT);
         this.forgetsStreamedRanges = settings.operations().forgetsStreamedRanges();
         this.startGeneration = record.generation();
         this.schema = record.metadata().schema().orElseGet(settings::configuredSchema);
@@ -262,7 +264,8 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
     /**
      * Returns the mode that an endpoint update about this node implies. Updates from the current generation always
      * apply. An update from an earlier generation applies only if it says that the node was removed, and the node is
-     * starting with the disk of a former member.
+     * starting with the disk of a former member. Cassandra ignores even that update: {@code Gossiper#isSafeForStartup}
+     * accepts every dead state, and in 0.6 and 2.1 only a node that bootstraps checks its earlier state.
      */
     Optional<Mode> modeAfter(Endpoint update) {
         if (!update.node().equals(node) || mode.hasLeft()) {
@@ -270,7 +273,8 @@ final class LocalNodeState implements ExposedState, MetadataLog.Local {
         }
         boolean isFromEarlierGeneration = update.generation() < record.generation();
         boolean wasMember = mode == Mode.STARTING && record.isMember();
-        boolean applies = !isFromEarlierGeneration || (update.status().isRemoval() && wasMember);
+        boolean applies =
+                !isFromEarlierGeneration || (update.status().isRemoval() && wasMember && staysOutAfterEviction);
         return applies ? Optional.of(Mode.of(update.status())) : Optional.empty();
     }
 

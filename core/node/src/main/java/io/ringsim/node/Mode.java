@@ -19,7 +19,7 @@ public enum Mode {
     DECOMMISSIONED,
     /** The node is being drained. */
     DRAINING,
-    /** The node is out of service: until its next start if it was drained, or permanently if it was removed. */
+    /** The node is out of service: until its next start, or in profile {@code ringsim} permanently if it was removed. */
     DRAINED;
 
     /** {@return whether the node has stopped taking part in the ring: {@link #DECOMMISSIONED} or {@link #DRAINED}} */

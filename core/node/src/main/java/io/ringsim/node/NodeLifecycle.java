@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.coordinator.Coordinator;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord.Stage;
@@ -64,11 +65,16 @@ final class NodeLifecycle {
         }
     }
 
-    /** Takes this node out of service permanently, after another node removed it as dead. */
+    /**
+     * Takes this node out of service, after another node removed it as dead. In the Cassandra profiles that lasts only
+     * until the next start, because {@code StorageService#handleStateRemoving} saves nothing.
+     */
     void onRemovedByPeer() {
-        logRemoval();
         drain();
-        state.save(state.record().with(Stage.REMOVED));
+        if (node.settings.operations().rules().has(Improvement.EVICTED_NODES_STAY_OUT)) {
+            logRemoval();
+            state.save(state.record().with(Stage.REMOVED));
+        }
         if (state.knowledge().topology().isPresent()) {
             // The node's hints may be the only copies of the writes that it took while it was cut off.
             node.coordinator.tell(new Coordinator.RingChanged(state.ringSnapshot()));

@@ -76,6 +76,12 @@ public enum Improvement {
      */
     SEEDS_BOOTSTRAP,
     /**
+     * A node that was removed, assassinated or replaced cannot rejoin with its data.
+     *
+     * <p>It takes its tokens back when it starts, and serves its stale data.
+     */
+    EVICTED_NODES_STAY_OUT,
+    /**
      * A node that is restarted stops accepting clients before it drains.
      *
      * <p>The node drains at once.

@@ -85,11 +85,12 @@ final class MembershipOutcomes {
                 : Optional.empty();
     }
 
-    /** Checks that a node is still a member exactly if its decommission or removal failed. */
+    /** Checks that a node is still a member exactly if its decommission or removal failed, or it has returned since. */
     private static Optional<Violation> checkDeparture(
             RingInspector ring, NodeInspector node, TrackedOperation departure, boolean isMember) {
-        boolean hasLeft =
-                hasCompletedMeanwhile(ring, departure) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
+        boolean hasReturned = node.lastReturn().isPresent() && node.isPresent() && departure.leadsTo(Status.REMOVED);
+        boolean hasLeft = (hasCompletedMeanwhile(ring, departure) && !hasReturned)
+                || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
         boolean isUndecidable = isProgressUnknown(node, departure)
                 || (!hasLeft && departure.leadsTo(Status.REMOVED) && wasRemovalInterrupted(ring, node));
         if (isUndecidable || isMember != hasLeft) {

@@ -201,7 +201,11 @@ public final class RingHistory implements RingViews {
 
     @Override
     public int changesSeenBy(NodeId node) {
-        return viewsByNode.getOrDefault(node, initialView).changeCount();
+        var seen = viewsByNode.getOrDefault(node, initialView);
+        // A removed node that returns restores the ring that it had before, so its view is current without a change.
+        boolean isCurrentAgain =
+                ring.node(node).lastReturn().isPresent() && seen.view().ring().equals(latestRing());
+        return isCurrentAgain ? changes.size() : seen.changeCount();
     }
 
     @Override

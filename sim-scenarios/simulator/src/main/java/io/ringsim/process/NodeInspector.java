@@ -111,6 +111,9 @@ public interface NodeInspector {
     /** {@return whether the node has not been decommissioned, removed or replaced} */
     boolean isPresent();
 
+    /** {@return when the node last rejoined with its old data after a removal or replacement, if it ever did} */
+    Optional<Duration> lastReturn();
+
     /** {@return whether the node has joined and not left, even if it is down or drained} */
     boolean ownsTokens();
 

@@ -10,6 +10,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,6 +23,7 @@ final class NodePlace {
     private boolean hasJoined;
     private boolean isMember;
     private boolean isEvicted;
+    private Optional<Duration> lastReturn = Optional.empty();
     private @Nullable NodeId replacedNode;
     private @Nullable Request unfinishedJoin;
 
@@ -107,6 +109,17 @@ final class NodePlace {
         } else if (next.hasLeft()) {
             isMember = false;
         }
+    }
+
+    /** Records that an evicted node has taken its place back. */
+    void markReturned(Duration now) {
+        isMember = true;
+        isEvicted = false;
+        lastReturn = Optional.of(now);
+    }
+
+    Optional<Duration> lastReturn() {
+        return lastReturn;
     }
 
     /** Records that the node has been removed or replaced, which the node itself may never learn. */

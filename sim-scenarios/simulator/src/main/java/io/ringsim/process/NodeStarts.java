@@ -13,8 +13,10 @@ import io.ringsim.operation.Request;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.NodeOptions.Option;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.spi.NodeRecord.Stage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +38,9 @@ public final class NodeStarts {
 
     /** The latest start of each node that is tracked as an operation. */
     private final SortedMap<NodeId, TrackedOperation> starts = new TreeMap<>();
+
+    /** When each node last announced NORMAL as its first status, in a Cassandra profile. */
+    private final SortedMap<NodeId, Duration> resumedAt = new TreeMap<>();
 
     private final Set<NodeId> awaitingRequest = new TreeSet<>();
     private Optional<BiFunction<RunningNode, List<Token>, Request>> joinFactory = Optional.empty();
@@ -132,9 +137,39 @@ public final class NodeStarts {
         if (mode.hasLeft()) {
             var reason = node + " has left the ring, and will not rejoin with its data; start it with an empty disk";
             abort(node, new Refused(Cause.NOT_A_MEMBER, reason), Optional.empty());
-        } else {
-            endStart(node, COMPLETED);
+            return;
         }
+        if (mode == Mode.NORMAL && followsCassandra() && !node.hasLostDisk()) {
+            resumedAt.put(node.id(), ring.now());
+            if (!node.isPresent()) {
+                readmit(node);
+            }
+        }
+        endStart(node, COMPLETED);
+    }
+
+    /** Records a completed removal or replacement. A node that has started in the meantime has the newer generation. */
+    void onEvicted(RunningNode node, TrackedOperation eviction) {
+        node.place().markEvicted();
+        boolean hasRestarted = resumedAt.getOrDefault(node.id(), Duration.ZERO).compareTo(eviction.startedAt()) > 0;
+        if (hasRestarted && node.isServing() && eviction.leadsTo(Status.REMOVED)) {
+            readmit(node);
+        }
+    }
+
+    /**
+     * Records that an evicted node is a member again. {@code StorageService#handleStateNormal} gives a token to the node
+     * that started last, so the node also evicts its replacement.
+     */
+    private void readmit(RunningNode node) {
+        ring.nodes().stream()
+                .filter(other -> other.ownsTokens() && node.tokens().containsAll(other.tokens()))
+                .forEach(replacement -> replacement.place().markEvicted());
+        node.place().markReturned(ring.now());
+        var text =
+                node + " was removed or replaced, and has rejoined with its old data. It lacks the writes since then";
+        var warning = new Operation.Step(text, List.of(), /* isWarning= */ true);
+        Optional.ofNullable(starts.get(node.id())).ifPresent(start -> start.onEvent(ring.now(), warning));
     }
 
     /**

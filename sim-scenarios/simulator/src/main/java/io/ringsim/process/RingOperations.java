@@ -195,7 +195,10 @@ final class RingOperations {
     void end(TrackedOperation operation, Outcome outcome) {
         if (unfinished.remove(operation) != null) {
             operation.end(withKnownCause(outcome, operation.startedAt()), ring.now());
-            operation.evictedNode().flatMap(ring::find).map(RunningNode::place).ifPresent(NodePlace::markEvicted);
+            operation
+                    .evictedNode()
+                    .flatMap(ring::find)
+                    .ifPresent(node -> ring.starts().onEvicted(node, operation));
         }
     }
 

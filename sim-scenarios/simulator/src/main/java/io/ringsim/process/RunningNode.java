@@ -696,6 +696,11 @@ public final class RunningNode implements NodeInspector {
     }
 
     @Override
+    public Optional<Duration> lastReturn() {
+        return place.lastReturn();
+    }
+
+    @Override
     public boolean ownsTokens() {
         return place.hasJoined() && isPresent();
     }

@@ -164,6 +164,18 @@ class CassandraHazardsTest {
                         line -> line.label().equals("Stale data") && line.text().contains(ticket));
     }
 
+    @Tag("full")
+    @Test
+    void theStaleReadsOfAReturnedNodeAreNotBlamedOnGossip() {
+        var unexpected = pitfall("returning-node-5.0", "{ views_agree: true }");
+        var readsExpected = pitfall("returning-node-5.0", "{ violated: client reads are consistent with writes }");
+
+        assertThat(unexpected.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(readsExpected.summary())
+                .startsWith("a replica never received an acknowledged write")
+                .contains("n4 was removed or replaced, and has rejoined with its old data");
+    }
+
     @Test
     void aLossThatARuleExplainsFailsTheRunUnlessItIsExpected() {
         var unexpected = run(POWER_LOSS);

@@ -75,6 +75,43 @@ class NodeStartsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0.6  | do: remove, node: n4            | after: previous
+        2.1  | do: remove, node: n4            | after: previous, wait: 1m
+        3.11 | do: assassinate, node: n4       | after: previous, wait: 1m
+        4.0  | do: remove, node: n4            | when: n4 is LEFT
+        4.1  | do: remove, node: n4            | after: previous, wait: 4d
+        5.0  | do: replace, dead: n4, node: n5 | after: previous, wait: 1m
+        """)
+    void anEvictedNodeRejoinsWithItsDataInACassandraProfile(String profile, String eviction, String start) {
+        var outcome = eviction.contains("assassinate") ? "incomplete" : "completed";
+        assertPasses(read(RING.formatted(profile) + """
+            timeline:
+              - { at: 1s, fault: kill, node: n4 }
+              - { when: n4 is down, name: eviction, %s }
+              - { %s, do: start, node: n4 }
+            expect:
+              - { operation: eviction, outcome: %s }
+              - { operation: start n4, outcome: completed, warning: rejoined with its old data }
+              - { node: n4, state: NORMAL }
+            limits: { virtual: 5d }
+            """.formatted(eviction, start, outcome)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ringsim, refused, LEFT", "5.0, completed, NORMAL"})
+    void aNodeThatHasLearnedOfItsRemovalStaysOutOnlyInRingSim(String profile, String outcome, String state) {
+        assertPasses(read(RING.formatted(profile) + """
+            timeline:
+              - { at: 1s, fault: partition, between: [n4, [n1, n2, n3]], for: 2m }
+              - { at: 1m, do: remove, node: n4, by: n1 }
+              - { at: 3m, fault: kill, node: n4 }
+              - { after: previous, do: start, node: n4 }
+            expect: [{ operation: start n4, outcome: %s }, { node: n4, state: %s }]
+            """.formatted(outcome, state)));
+    }
+
     @Test
     void aWipedMemberCanReplaceItselfRightAfterItsStart() {
         try (var ring = SimulatedRing.ofNodes(4).profile("4.1").start()) {

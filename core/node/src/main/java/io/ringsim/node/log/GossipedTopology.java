@@ -3,6 +3,7 @@ package io.ringsim.node.log;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
+import io.ringsim.spi.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,7 +28,16 @@ final class GossipedTopology implements TopologySource {
     }
 
     @Override
-    public List<NodeId> trackUnrecordedDepartures(List<Endpoint> updates) {
+    public List<NodeId> trackUnrecordedDepartures(Membership.Event event) {
+        return switch (event) {
+            case Membership.EndpointsChanged changed -> trackDepartures(changed.endpoints());
+            // A member is evicted if another node has taken its tokens.
+            case Membership.EndpointRemoved evicted -> List.of(evicted.node());
+            default -> List.of();
+        };
+    }
+
+    private List<NodeId> trackDepartures(List<Endpoint> updates) {
         var departed = new ArrayList<NodeId>();
         for (var state : updates) {
             if (state.status().hasLeft()) {

@@ -74,12 +74,11 @@ final class MembershipRecords {
     }
 
     void onMembership(Membership.Event event) {
-        if (event instanceof Membership.EndpointsChanged changed) {
-            departed.addAll(topology.trackUnrecordedDepartures(changed.endpoints()));
-        }
+        departed.addAll(topology.trackUnrecordedDepartures(event));
         boolean mayCreateWork = event instanceof Membership.PeersUp
                 || event instanceof Membership.PeersDown
                 || event instanceof Membership.DiscoveryCompleted
+                || (event instanceof Membership.EndpointRemoved && !departed.isEmpty())
                 || (event instanceof Membership.EndpointsChanged changed
                         && changed.endpoints().stream().anyMatch(this::isRelevant));
         if (mayCreateWork) {
@@ -211,8 +210,9 @@ final class MembershipRecords {
         if (local.metadata().isVoter(self)) {
             return withoutAbsentNodes(entry);
         }
-        boolean mayVolunteer =
-                local.isNormal() && ending.filter(Ending::hasHandedOver).isEmpty();
+        boolean mayVolunteer = local.isNormal()
+                && local.knowledge().view().knows(self)
+                && ending.filter(Ending::hasHandedOver).isEmpty();
         if (!mayVolunteer) {
             return entry;
         }

@@ -75,7 +75,7 @@ final class TopologyFollower implements TopologySource {
     }
 
     @Override
-    public List<NodeId> trackUnrecordedDepartures(List<Endpoint> updates) {
+    public List<NodeId> trackUnrecordedDepartures(Membership.Event event) {
         return List.of();
     }
 

@@ -1,7 +1,6 @@
 package io.ringsim.node.log;
 
 import io.ringsim.metadata.ClusterMetadata;
-import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
 import java.util.List;
@@ -25,8 +24,8 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
     /** Returns whether an operation may change the node's stage and tokens. */
     boolean letsOperationsSetStage();
 
-    /** Returns the nodes that have left according to these gossip states, and that no entry will record. */
-    List<NodeId> trackUnrecordedDepartures(List<Endpoint> updates);
+    /** Returns the nodes that have left according to a membership event, and that no entry will record. */
+    List<NodeId> trackUnrecordedDepartures(Membership.Event event);
 
     /** Handles a chosen entry before the node's saved state includes it. */
     default void beforeLearning(ClusterMetadata entry) {}

@@ -134,6 +134,8 @@ final class Suites {
             "cassandra-pitfalls/same-tokens-ringsim",
             "cassandra-pitfalls/repeated-rebuild-4.1",
             "cassandra-pitfalls/repeated-rebuild-ringsim",
+            "cassandra-pitfalls/returning-node-5.0",
+            "cassandra-pitfalls/returning-node-ringsim",
             "cassandra-pitfalls/resumed-bootstrap-4.1",
             "cassandra-pitfalls/resumed-bootstrap-ringsim",
             "cassandra-pitfalls/evicted-joiner-4.1",

@@ -10,6 +10,7 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Replace;
+import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
@@ -162,7 +163,8 @@ final class GapRules {
                     && change.before().isMember(dead.get())
                     && !change.after().isMember(dead.get());
             boolean hasJoined = !change.before().isMember(operation.node())
-                    && change.after().isMember(operation.node());
+                    && change.after().isMember(operation.node())
+                    && !hasReturnedBy(operation.node(), change.at());
             boolean usesAnySource = operation.hasRequestType(Replace.class)
                     || operation.hasRequestType(Join.class)
                     || (operation.hasRequestType(Bootstrap.class) && !isStrict);
@@ -172,6 +174,14 @@ final class GapRules {
             }
         }
         return cause;
+    }
+
+    /** Returns whether an evicted node has rejoined. Its original join does not excuse the writes that it has missed. */
+    private boolean hasReturnedBy(NodeId node, Duration time) {
+        return ring.find(node)
+                .flatMap(NodeInspector::lastReturn)
+                .filter(at -> at.compareTo(time) <= 0)
+                .isPresent();
     }
 
     /** Adds a gap for a range that an operation has reported as missing. The operator must repair such a range. */

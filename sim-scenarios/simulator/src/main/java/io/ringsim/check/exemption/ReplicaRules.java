@@ -92,6 +92,14 @@ public final class ReplicaRules {
      * excuses the replica only if the scenario accepts documented data loss.
      */
     public Optional<Exemption> findHazard(AcknowledgedWrite write, NodeId replica) {
+        boolean hasReturnedSince = ring.node(replica)
+                .lastReturn()
+                .filter(at -> !write.beganAfter(at))
+                .isPresent();
+        if (hasReturnedSince && !write.acknowledgedBy().contains(replica)) {
+            return Optional.of(Rule.RETURNED_NODE.because(
+                    replica + " was removed or replaced, and has rejoined with its old data; run repair"));
+        }
         if (write.sentTo().contains(replica)) {
             return Optional.empty();
         }

@@ -88,6 +88,9 @@ public enum Rule {
     /** A coordinator did not know a joining node that had begun to stream, usually because it had evicted the node. */
     EVICTED_JOINER,
 
+    /** A removed or replaced node has rejoined with its old data. */
+    RETURNED_NODE,
+
     /** A replica with a full disk has rejected a write, for which it gets no hint. */
     REJECTED_WRITE,
 
