@@ -77,11 +77,11 @@ public record GossipSettings(
         /** No shadow round, as in Cassandra 0.6. */
         NEVER,
         /**
-         * A new node must get a reply unless it is a seed. A restarting member also performs the round, to learn
-         * whether it was removed, but starts anyway if no seed replies.
+         * Only a new node performs the round, and must get a reply unless it is a seed ({@code
+         * StorageService#prepareToJoin} in 2.1).
          */
         FIRST_START,
-        /** A shadow round on every start. A node that is not a seed starts only if it gets a reply. */
+        /** A shadow round on every start. A node that is not a seed starts only if a seed or a saved peer replies. */
         EVERY_START
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * and requests the ones it lacks (Ack), which this node then sends (Ack2). {@link PeerStates} processes the received
  * states.
  *
- * <p>A starting node first fetches the ring's state from a seed without joining gossip (the shadow round). It then
+ * <p>A starting node first fetches the ring's state from a seed or a peer without joining gossip (the shadow round). It then
  * sends its own Syn, and peers request its state when they see it in the digests.
  */
 final class Gossiper extends AbstractBehavior<Gossiper.Message>
@@ -180,8 +180,15 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         }
 
         peers.addSavedMembers(start.savedMembers());
-        if (!otherSeeds.isEmpty() && settings.rules().shadowRound() != GossipSettings.ShadowRound.NEVER) {
-            shadowRound = new ShadowRound(settings, node, start.isNewcomer(), gossip.nanos());
+        var savedMembers = start.savedMembers().stream().map(Endpoint::node).toList();
+        var round = new ShadowRound(settings, node, start.isNewcomer(), savedMembers, gossip.nanos());
+        boolean isRequired = switch (settings.rules().shadowRound()) {
+            case NEVER -> false;
+            case FIRST_START -> start.isNewcomer();
+            case EVERY_START -> true;
+        };
+        if (isRequired && round.hasTargets()) {
+            shadowRound = round;
             return continueShadowRound();
         }
         startGossiping(settings.interval());
@@ -203,7 +210,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     /**
-     * Sends the shadow round's empty Syn to the seeds, and schedules a retry. If the shadow round has timed out, a node
+     * Sends the shadow round's empty Syns, and schedules a retry. If the shadow round has timed out, a node
      * that may start alone joins gossip instead, and any other node starts the shadow round again.
      */
     private Behavior<Message> continueShadowRound() {
@@ -219,7 +226,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
             getContext().getLog().warn("{}: {}; retrying", node, shadowRound.failureMessage());
             shadowRound.restart(gossip.nanos());
         }
-        otherSeeds.forEach(seed -> sendSyn(seed, Digests.NONE));
+        shadowRound.nextTargets().forEach(target -> sendSyn(target, Digests.NONE));
         timers.startSingleTimer(Signal.SHADOW, settings.timeouts().shadowRetry());
         return this;
     }

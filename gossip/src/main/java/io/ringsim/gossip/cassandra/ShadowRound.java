@@ -4,9 +4,12 @@ import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * The state of a shadow round, in which a starting node fetches the ring's state from the seeds before it joins gossip.
+ * The state of a shadow round, in which a starting node fetches the ring's state before it joins gossip. It
+ * asks the seeds and, from its second attempt on, the peers that it has saved ({@code Gossiper#doShadowRound},
+ * CASSANDRA-13851).
  *
  * <p>If the round shows a member with the node's own name, the node stays out of gossip until it announces a status,
  * because its new generation alone would erase that record. Profile 0.6 has no shadow round, and no such protection.
@@ -14,36 +17,56 @@ import java.util.TreeSet;
 final class ShadowRound {
     private final GossipSettings.Timeouts timeouts;
     private final List<NodeId> seeds;
+    private final List<NodeId> savedPeers;
     private final boolean isNewcomer;
     private final boolean mayStartAlone;
     private final SortedSet<NodeId> seedsInShadowRound = new TreeSet<>();
     private long startNanos;
+    private boolean hasAskedSeeds;
     private boolean isHeldBack;
 
     /**
      * Starts a shadow round.
      *
      * @param isNewcomer whether the node was not a member in its previous run
+     * @param savedMembers the members that the node knew in its previous run
      */
-    ShadowRound(GossipSettings settings, NodeId node, boolean isNewcomer, long nowNanos) {
+    ShadowRound(GossipSettings settings, NodeId node, boolean isNewcomer, List<NodeId> savedMembers, long nowNanos) {
         this.timeouts = settings.timeouts();
         this.seeds = settings.seedsExcept(node);
+        boolean asksPeers = settings.rules().shadowRound() == GossipSettings.ShadowRound.EVERY_START;
+        this.savedPeers = savedMembers.stream()
+                .filter(peer -> asksPeers && !peer.equals(node) && !seeds.contains(peer))
+                .toList();
         this.isNewcomer = isNewcomer;
-        this.mayStartAlone = settings.seeds().contains(node)
-                || (!isNewcomer && settings.rules().shadowRound() == GossipSettings.ShadowRound.FIRST_START);
+        this.mayStartAlone = settings.seeds().contains(node);
         this.startNanos = nowNanos;
+    }
+
+    /** Returns whether there is any node to ask. */
+    boolean hasTargets() {
+        return !seeds.isEmpty() || !savedPeers.isEmpty();
+    }
+
+    /** Returns the nodes to ask in the next attempt. */
+    List<NodeId> nextTargets() {
+        var targets = hasAskedSeeds
+                ? Stream.concat(seeds.stream(), savedPeers.stream()).toList()
+                : seeds;
+        hasAskedSeeds = true;
+        return targets;
     }
 
     /**
      * Records a reply, and returns whether the round is complete. A reply with states always completes the round. A
      * reply without states shows that its sender is in a shadow round too. Once all seeds have sent such a reply, the
-     * round is complete for a node that may start alone.
+     * round is complete for a seed and for a member ({@code Gossiper#maybeFinishShadowRound}).
      */
     boolean onReply(NodeId from, boolean hasStates) {
         if (!hasStates && seeds.contains(from)) {
             seedsInShadowRound.add(from);
         }
-        return hasStates || (mayStartAlone && seedsInShadowRound.containsAll(seeds));
+        return hasStates || ((mayStartAlone || !isNewcomer) && seedsInShadowRound.containsAll(seeds));
     }
 
     /** Returns whether the round has timed out. The timeout is doubled if the node needs a reply to start. */
@@ -57,7 +80,7 @@ final class ShadowRound {
     }
 
     String failureMessage() {
-        return "Unable to gossip with any peers: none of " + seeds + " replied";
+        return "Unable to gossip with any peers: none of the seeds " + seeds + " and no saved peer replied";
     }
 
     /**

@@ -16,7 +16,7 @@ class GossipContractTest extends MembershipContract {
     protected Members.Layer layer(Simulation simulation) {
         network.add(new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness(), NetworkSettings.defaults()));
-        var settings = GossipSettings.profile21(List.of(new NodeId("n1")));
+        var settings = GossipSettings.profile41(List.of(new NodeId("n1")));
         return Gossip.of(simulation, network.get(0), settings)::member;
     }
 

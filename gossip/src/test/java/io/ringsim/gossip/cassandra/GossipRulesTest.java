@@ -303,10 +303,11 @@ class GossipRulesTest {
     @Nested
     class TheShadowRound {
         private final GossipSettings settings =
-                GossipSettings.profile21(List.of(new NodeId("s0"), new NodeId("s1"), new NodeId("s2")));
+                GossipSettings.profile41(List.of(new NodeId("s0"), new NodeId("s1"), new NodeId("s2")));
 
         private ShadowRound of(String node, boolean isNewcomer) {
-            return new ShadowRound(settings, new NodeId(node), isNewcomer, 0);
+            var saved = isNewcomer ? List.<NodeId>of() : List.of(new NodeId("s1"), new NodeId("n8"), new NodeId(node));
+            return new ShadowRound(settings, new NodeId(node), isNewcomer, saved, 0);
         }
 
         @Test
@@ -318,14 +319,27 @@ class GossipRulesTest {
         }
 
         @Test
-        void aNewNonSeedNodeNeedsAReply() {
-            var members = GossipSettings.profile41(settings.seeds());
-
+        void onlyASeedStartsWithoutAReply() {
             assertThat(of("s0", true).mayStartAlone()).isTrue();
             assertThat(of("n9", true).mayStartAlone()).isFalse();
-            assertThat(of("n9", false).mayStartAlone()).isTrue();
-            assertThat(new ShadowRound(members, new NodeId("n9"), false, 0).mayStartAlone())
-                    .isFalse();
+            assertThat(of("n9", false).mayStartAlone()).isFalse();
+        }
+
+        @Test
+        void asksTheSavedPeersFromTheSecondAttemptOn() {
+            var round = of("n9", false);
+
+            assertThat(round.nextTargets()).map(NodeId::value).containsExactly("s0", "s1", "s2");
+            assertThat(round.nextTargets()).map(NodeId::value).containsExactly("s0", "s1", "s2", "n8");
+        }
+
+        @Test
+        void endsForAMemberWhenAllSeedsAreInShadowRounds() {
+            var round = of("n9", false);
+            round.onReply(new NodeId("s0"), false);
+
+            assertThat(round.onReply(new NodeId("s1"), false)).isFalse();
+            assertThat(round.onReply(new NodeId("s2"), false)).isTrue();
         }
 
         @Test

@@ -118,12 +118,13 @@ public final class NodeStarts {
         joinFactory.ifPresent(factory -> ring.operationTracker().joinAutomatically(node, factory.apply(node, tokens)));
     }
 
-    /** Fails the start after the timeout of {@code Gossiper#doShadowRound}. The node keeps trying to reach a seed. */
+    /** Fails the start after the timeout of {@code Gossiper#doShadowRound}. The node keeps trying to reach the ring. */
     private void limitShadowRound(RunningNode node) {
         var start = starts.get(node.id());
         if (start != null && !start.isDone()) {
             var timeout = ring.settings().operations().ringDelay().multipliedBy(2);
-            var failure = Operation.Failure.of(Cause.UNREACHABLE, node + " has not heard from any seed", node.id());
+            var failure =
+                    Operation.Failure.of(Cause.UNREACHABLE, node + " has not heard from any seed or peer", node.id());
             ring.simulation()
                     .events()
                     .schedule(

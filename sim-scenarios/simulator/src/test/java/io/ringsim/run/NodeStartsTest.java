@@ -138,8 +138,20 @@ class NodeStartsTest {
             """));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.6, 1s", "2.1, 1s", "3.11, 6s", "4.1, 6s", "5.0, 6s"})
+    void aMemberStartsWhileAllSeedsAreDown(String profile, String time) {
+        assertPasses(read(RING.formatted(profile).replace("nodes: 4", "nodes: 5") + """
+            timeline:
+              - { at: 1s, fault: kill, node: [n1, n2, n3], restart_after: 2m }
+              - { at: 1s, fault: kill, node: n5 }
+              - { at: 30s, do: start, node: n5 }
+            expect: [{ operation: start n5, outcome: completed, within: %s }]
+            """.formatted(time)));
+    }
+
     @Test
-    void aStartFailsIfNoSeedAnswers() {
+    void aStartFailsIfNoNodeAnswers() {
         assertPasses(read(RING.formatted("5.0") + """
             timeline:
               - { at: 1s, fault: kill, node: all }
