@@ -16,6 +16,7 @@ final class NodeLifecycle {
     private final NodeWiring node;
     private final LocalNodeState state;
     private @Nullable ActorRef<LoadBroadcast.Command> loadBroadcast;
+    private boolean isSurveyStarted;
 
     NodeLifecycle(NodeWiring node) {
         this.node = node;
@@ -37,13 +38,22 @@ final class NodeLifecycle {
         node.startup.onLoadBroadcastStarted();
     }
 
-    /** Logs the end of discovery. A former member then announces NORMAL, to resume its place in the ring. */
+    /**
+     * Logs the end of discovery. A former member then announces NORMAL, to resume its place in the ring. In write survey
+     * mode it stays STARTING ({@code StorageService#joinTokenRing}), but its peers still use it as a replica.
+     */
     void onDiscoveryCompleted() {
         node.startup.onRingDiscovered(state.knowledge());
         if (state.record().isMember()) {
+            isSurveyStarted = node.settings.operations().writeSurvey();
             node.membership.tell(
                     new Membership.Announce(Status.NORMAL, state.record().tokens(), List.of()));
         }
+    }
+
+    /** Returns whether the node is a member that has started in write survey mode, and waits to be told to join. */
+    boolean isMemberInSurvey() {
+        return isSurveyStarted && state.mode() == Mode.STARTING;
     }
 
     /** Follows the status that gossip reports for this node. */
@@ -51,7 +61,7 @@ final class NodeLifecycle {
         var next = state.modeAfter(endpoint).orElse(null);
         if (next == Mode.DRAINED) {
             onRemovedByPeer();
-        } else if (next != null) {
+        } else if (next != null && !(next == Mode.NORMAL && isMemberInSurvey())) {
             become(next);
         }
     }

@@ -7,6 +7,7 @@ import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.ChangeProgress;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Join;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationPreconditions;
@@ -60,6 +61,11 @@ final class NodeOperations {
 
     private void begin(Node.Operate command) {
         var request = command.request();
+        if (request instanceof Join && node.lifecycle.isMemberInSurvey()) {
+            node.lifecycle.become(Mode.NORMAL); // StorageService#joinRing
+            command.replyTo().tell(new Operation.Completed(List.of()));
+            return;
+        }
         var preconditions = new OperationPreconditions(
                 node.self,
                 node.settings.location(),

@@ -53,7 +53,8 @@ final class MembershipOutcomes {
     }
 
     private static boolean isStuckStarting(NodeInspector node) {
-        return node.isRunning() && !node.isPaused() && node.mode() == Mode.STARTING && !node.isRestartPending();
+        boolean isStarting = node.isRunning() && node.mode() == Mode.STARTING && !node.isMemberInSurvey();
+        return isStarting && !node.isPaused() && !node.isRestartPending();
     }
 
     static Optional<TrackedOperation> lastMembershipChange(RingInspector ring, NodeInspector node) {

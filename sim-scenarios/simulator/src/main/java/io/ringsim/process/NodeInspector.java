@@ -111,6 +111,9 @@ public interface NodeInspector {
     /** {@return whether the node has not been decommissioned, removed or replaced} */
     boolean isPresent();
 
+    /** {@return whether the node is a member that has started in write survey mode, and has not been told to join} */
+    boolean isMemberInSurvey();
+
     /** {@return when the node last rejoined with its old data after a removal or replacement, if it ever did} */
     Optional<Duration> lastReturn();
 

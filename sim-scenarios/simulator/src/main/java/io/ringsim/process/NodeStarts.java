@@ -149,6 +149,16 @@ public final class NodeStarts {
         endStart(node, COMPLETED);
     }
 
+    /** Ends the start of a member in write survey mode, whose mode does not change. Returns false for any other node. */
+    boolean maybeBeginSurvey(RunningNode node) {
+        boolean surveys =
+                optionsOf(node.id()).has(Option.WRITE_SURVEY) && node.disk().stage() == Stage.COMPLETED;
+        if (surveys) {
+            endStart(node, COMPLETED);
+        }
+        return surveys;
+    }
+
     /** Records a completed removal or replacement. A node that has started in the meantime has the newer generation. */
     void onEvicted(RunningNode node, TrackedOperation eviction) {
         node.place().markEvicted();

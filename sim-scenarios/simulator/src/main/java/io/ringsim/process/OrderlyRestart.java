@@ -97,7 +97,7 @@ final class OrderlyRestart {
     private void awaitUp() {
         if (!node.isPresent()) {
             fail(node + " was removed from the ring while it was down");
-        } else if (node.isUp()) {
+        } else if (node.isUp() || node.isMemberInSurvey()) {
             ring.operationTracker().end(operation, new Operation.Completed(List.of()));
         } else {
             scheduleStep(POLL_INTERVAL, this::awaitUp);

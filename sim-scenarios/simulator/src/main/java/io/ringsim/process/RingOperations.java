@@ -94,7 +94,7 @@ final class RingOperations {
 
     /**
      * Ends the write survey of a node, with the checks of nodetool's {@code Join#execute}. The operation has the request
-     * of the surveyed join, because it completes that join.
+     * of the surveyed join, because it completes that join. For a node that is already a member, it has none.
      */
     TrackedOperation endSurvey(RunningNode node) {
         boolean hasStreamed = ring.operations().stream()
@@ -102,12 +102,14 @@ final class RingOperations {
                 .reduce((earlier, later) -> later)
                 .filter(TrackedOperation::isCompleted)
                 .isPresent();
-        if (node.mode() != Mode.JOINING || !hasStreamed) {
+        if (!node.isMemberInSurvey() && (node.mode() != Mode.JOINING || !hasStreamed)) {
             var reason = node.hasBeenNormal() ? " has already joined the ring" : " has not completed its bootstrap";
             var refusal = new Operation.Refused(Operation.Cause.WRONG_STATE, node + reason);
             return TrackedOperation.refused(OperationKind.JOIN, node.id(), ring, refusal);
         }
-        var operation = TrackedOperation.of(ring, node.unfinishedJoin().orElseThrow());
+        var operation = node.isMemberInSurvey()
+                ? TrackedOperation.withoutRequest(ring, OperationKind.JOIN, node.id())
+                : TrackedOperation.of(ring, node.unfinishedJoin().orElseThrow());
         send(node, new Join(node.id(), node.location(), node.tokens()), outcome -> end(operation, outcome));
         track(node, operation);
         return operation;

@@ -62,6 +62,7 @@ public final class RunningNode implements NodeInspector {
         private final int number;
         private final StartupLog startupLog;
         private boolean hasBeenNormal;
+        private boolean isSurveyStarted;
         private boolean isOpenToClients = true;
 
         Incarnation(int number, StartupLog startupLog) {
@@ -643,6 +644,14 @@ public final class RunningNode implements NodeInspector {
 
     void onMembershipEvent(Membership.Event event) {
         peers.onMembershipEvent(event);
+        if (event instanceof Membership.DiscoveryCompleted && ring.starts().maybeBeginSurvey(this)) {
+            incarnation.isSurveyStarted = true;
+        }
+    }
+
+    @Override
+    public boolean isMemberInSurvey() {
+        return isRunning() && incarnation.isSurveyStarted && mode == Mode.STARTING;
     }
 
     void setOpenToClients(boolean isOpen) {

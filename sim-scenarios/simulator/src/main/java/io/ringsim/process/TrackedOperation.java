@@ -155,7 +155,8 @@ public final class TrackedOperation {
 
     /** {@return whether the operation is of a kind that can change replica placement: neither maintenance nor a start or restart} */
     public boolean movesRanges() {
-        return !kind.has(Effect.MAINTENANCE) && !isRestart() && !isStart();
+        boolean isJoinOfMember = kind == OperationKind.JOIN && request.isEmpty();
+        return !kind.has(Effect.MAINTENANCE) && !isRestart() && !isStart() && !isJoinOfMember;
     }
 
     /** Returns whether this is a replacement or removal that has reported missing data on a replica. */

@@ -114,7 +114,8 @@ final class SettlingTracker {
     }
 
     private static boolean isStartingMember(RunningNode node) {
-        return node.isRunning() && node.mode() == Mode.STARTING && node.disk().stage() == NodeRecord.Stage.COMPLETED;
+        boolean isStarting = node.isRunning() && node.mode() == Mode.STARTING && !node.isMemberInSurvey();
+        return isStarting && node.disk().stage() == NodeRecord.Stage.COMPLETED;
     }
 
     /** Returns whether a host is starting or joining by itself, and may still succeed because the last change was recent. */

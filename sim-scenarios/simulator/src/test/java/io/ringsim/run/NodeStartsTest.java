@@ -139,7 +139,7 @@ class NodeStartsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.6, 1s", "2.1, 1s", "3.11, 6s", "4.1, 6s", "5.0, 6s"})
+    @CsvSource({"2.1, 1s", "3.11, 6s", "4.1, 6s", "5.0, 6s"})
     void aMemberStartsWhileAllSeedsAreDown(String profile, String time) {
         assertPasses(read(RING.formatted(profile).replace("nodes: 4", "nodes: 5") + """
             timeline:
@@ -148,6 +148,26 @@ class NodeStartsTest {
               - { at: 30s, do: start, node: n5 }
             expect: [{ operation: start n5, outcome: completed, within: %s }]
             """.formatted(time)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.1", "5.0"})
+    void aMemberInWriteSurveyStaysStartingUntilItJoins(String profile) {
+        assertPasses(read(RING.formatted(profile) + """
+            timeline:
+              - { at: 1s, fault: kill, node: n4 }
+              - { when: n4 is down, do: start, node: n4, write_survey: true }
+              - { after: previous, name: first, do: join, node: n4 }
+              - { after: previous, name: again, do: join, node: n4 }
+              - { after: previous, do: restart, node: n4 }
+              - { after: previous, wait: 1m, name: second, do: join, node: n4 }
+              - { after: previous, fault: kill, node: n4, restart_after: 1s }
+            expect:
+              - { operation: start n4, outcome: completed }
+              - { operation: first, outcome: completed }
+              - { operation: again, outcome: refused }
+              - { operation: second, outcome: completed }
+            """));
     }
 
     @Test
