@@ -12,4 +12,5 @@ keyspaces:
     replication: { class: NetworkTopologyStrategy, datacenter1: 3 }
     tables:
       orders: { data_per_node: { n1: 59.69MiB, n2: 60.19MiB, n3: 62MiB, n4: 58.56MiB }, sstables: 1 }
+      probe: { rows: 500, row: 100B }
 model: { ring_delay: 10s, stream_throughput_outbound: 16Mbit/s, cpu: { cores: 2 } }
