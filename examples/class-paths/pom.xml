@@ -25,6 +25,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Otherwise the JVM warns about Akka's use of sun.misc.Unsafe and LZ4's native code. -->
+    <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
     <framework>jupiter</framework>
   </properties>
 

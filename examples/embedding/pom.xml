@@ -10,8 +10,12 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Otherwise the JVM warns about Akka's use of sun.misc.Unsafe, LZ4's native code and the loading of the agent. -->
+    <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
     <akka.release>2.6.21</akka.release>
     <exec.mainClass>com.example.Main</exec.mainClass>
+    <exec.executable>${java.home}/bin/java</exec.executable>
+    <exec.args>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -cp %classpath ${exec.mainClass}</exec.args>
   </properties>
 
   <dependencyManagement>
@@ -85,7 +89,7 @@
         <version>3.16.0</version>
       </plugin>
       <plugin>
-        <!-- mvn compile exec:java -->
+        <!-- mvn compile exec:exec -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.8.1</version>

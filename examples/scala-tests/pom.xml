@@ -9,10 +9,19 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Otherwise the JVM warns about Pekko's use of sun.misc.Unsafe and LZ4's native code. -->
+    <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
     <pekko.release>1.2.1</pekko.release>
   </properties>
 
   <dependencies>
+    <!-- SLF4J warns if it has no backend. This one comes first, so that Maven selects its version of slf4j-api. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>2.0.20</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.scala-lang</groupId>
       <artifactId>scala3-library_3</artifactId>
@@ -87,7 +96,7 @@
         <artifactId>scalatest-maven-plugin</artifactId>
         <version>2.2.0</version>
         <configuration>
-          <argLine>"-javaagent:${io.ringsim:ringsim-agent-pekko:jar}"</argLine>
+          <argLine>${argLine} "-javaagent:${io.ringsim:ringsim-agent-pekko:jar}"</argLine>
         </configuration>
         <executions>
           <execution>

@@ -10,9 +10,18 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Otherwise the JVM warns about Akka's use of sun.misc.Unsafe and LZ4's native code. -->
+    <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
   </properties>
 
   <dependencies>
+    <!-- SLF4J warns if it has no backend. This one comes first, so that Maven selects its version of slf4j-api. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>2.0.20</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The plug-ins in src/main need this scope. Without them, use the scope test. -->
     <dependency>
       <groupId>io.ringsim</groupId>

@@ -15,6 +15,18 @@ class ExamplesTest {
     /** A code block after the comment {@code <!-- from FILE -->}. */
     private static final Pattern QUOTATION = Pattern.compile("<!-- from (\\S+) -->\n```\\w+\n(.*?)```", Pattern.DOTALL);
 
+    private static final String JVM_OPTIONS =
+            "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED";
+
+    /** Returns the POMs of the examples, and the guides that give a POM or a test dependency. */
+    static List<String> poms() {
+        var dependency = Pattern.compile("<groupId>io\\.ringsim<|test dependency `io\\.ringsim:");
+        return Repository.files()
+                .filter(file -> file.matches("examples/[^/]+/pom\\.xml|docs/.*\\.md"))
+                .filter(file -> dependency.matcher(Repository.read(file)).find())
+                .toList();
+    }
+
     static List<String> projects() {
         return Repository.files()
                 .filter(file -> file.matches("examples/[^/]+/pom\\.xml"))
@@ -46,6 +58,26 @@ class ExamplesTest {
     void anExampleIsListedAndQuoted(String project) {
         assertThat(Repository.read("examples/README.md")).contains("(" + project.split("/", -1)[1] + ")");
         assertThat(quotations()).anyMatch(quotation -> quotation.group(1).startsWith(project));
+    }
+
+    @ParameterizedTest
+    @MethodSource("poms")
+    void aPomHasTheOptionsWithoutWhichTheJvmWarns(String file) {
+        var text = Repository.read(file);
+
+        assertThat(text).contains("<argLine>" + JVM_OPTIONS);
+        if (text.contains("ringsim-agent") && !text.contains("\"-javaagent:")) {
+            assertThat(text).contains(JVM_OPTIONS + " -XX:+EnableDynamicAgentLoading</argLine>");
+        }
+        if (text.contains("</project>") && !text.contains("<modules>")) {
+            assertThat(text).containsAnyOf("slf4j-nop", "slf4j-simple", "logback-classic");
+        }
+        if (text.contains("<exec.mainClass>")) {
+            // exec:java would run in Maven's JVM, whose options a POM cannot set.
+            assertThat(text).contains("<exec.args>" + JVM_OPTIONS).doesNotContain("exec:java");
+        }
+        assertThat(text.lines().filter(line -> line.contains("<argLine>")))
+                .allMatch(line -> line.contains(JVM_OPTIONS) || line.contains("${argLine}"));
     }
 
     @Test
