@@ -55,6 +55,44 @@ class NamedCausesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
+            ```yaml|%s```|;                          1
+            ~~~yaml|%s~~~|;                          1
+            ```|%s;                                  1
+            %s```|;                                  3
+            Here is the file:||```yaml|%s```|Enjoy.; 3
+            Here is the file|```yaml|%s```|;         2
+            1. Save this:|   ```yaml|%s   ```|;      2
+            """)
+    void aCodeFenceIsNamedWithItsLine(String paste, int line) throws IOException {
+        var result = validate(paste.replace('|', '\n').formatted(RING));
+
+        assertThat(result.err()).containsPattern("s.yaml:" + line + ":\\d: a Markdown code fence is not YAML");
+        assertThat(result.exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void aCodeFenceIsNamedInABaseAndInACassandraYaml() throws IOException {
+        Files.writeString(folder.resolve("base.yaml"), "```yaml\n" + RING + "```\n");
+        var config = Files.writeString(folder.resolve("cassandra.yaml"), "```yaml\nnum_tokens: 4\n```\n");
+
+        assertThat(validate("ringsim: 1\nextends: base.yaml\n").err()).contains("base.yaml:1:1: a Markdown code fence");
+        assertThat(CommandResult.with("import", "cassandra.yaml", config.toString())
+                        .err())
+                .contains("cassandra.yaml:1:1: a Markdown code fence");
+    }
+
+    @Test
+    void aCodeFenceInABlockScalarIsText() throws IOException {
+        var scenario = RING + keyspaces(1, "rows: 1, row: 1B") + "description: |\n  ```\n  nodetool status\n  ```\n";
+
+        assertThat(validate(scenario).exitCode()).isZero();
+        assertThat(validate(scenario + "tags: [a").err())
+                .contains("invalid YAML")
+                .doesNotContain("fence");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
             nodes: 100000, num_tokens: 4096;               [];  409,600,000
             nodes: 100000, num_tokens: 4096, tokens: even; [];  409,600,000
             nodes: 1, num_tokens: 4096; [{ at: 1s, do: bootstrap, count: 800 }]; 3,280,896

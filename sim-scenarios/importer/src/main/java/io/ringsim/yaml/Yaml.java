@@ -202,14 +202,30 @@ public sealed interface Yaml {
         } catch (BadInputException tooLarge) {
             tooLarge.problems().forEach(problems::add);
         } catch (MarkedYamlEngineException invalid) {
-            problems.error(
-                    placeOf(invalid, source),
-                    "invalid YAML: " + Objects.requireNonNullElse(invalid.getProblem(), invalid.getContext()),
-                    "check quotes, brackets and indentation");
+            reportSyntaxError(invalid, source, problems);
         } catch (YamlEngineException invalid) {
             problems.error(source, "invalid YAML: " + invalid.getMessage(), "provide a single YAML document");
         }
         return Optional.empty();
+    }
+
+    private static void reportSyntaxError(MarkedYamlEngineException invalid, Source source, Problems problems) {
+        SourceSpan place = placeOf(invalid, source);
+        for (int line = 1; line <= source.lines().size(); line++) {
+            // Elsewhere, an indented fence can be the valid content of a block scalar.
+            String text = line == 1 || line == place.line() ? source.line(line).strip() : source.line(line);
+            if (text.startsWith("```") || text.startsWith("~~~")) {
+                problems.error(
+                        new SourceSpan(source, line, source.line(line).indexOf(text) + 1, text.length()),
+                        "a Markdown code fence is not YAML",
+                        "remove the fence lines, and any text outside them");
+                return;
+            }
+        }
+        problems.error(
+                place,
+                "invalid YAML: " + Objects.requireNonNullElse(invalid.getProblem(), invalid.getContext()),
+                "check quotes, brackets and indentation");
     }
 
     /** Returns the place of a syntax error. The parser notices a no-break space only in the next line with a key. */
