@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
+import io.ringsim.runtime.commandline.ReportNames;
 import io.ringsim.runtime.diagram.SequenceDiagram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +158,7 @@ record SeedFailureReport(
 
     @RealWorld("writes to a real file")
     private String save(String content, Path directory, String extension) {
-        var file = directory.resolve(test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + extension);
+        var file = directory.resolve(ReportNames.fileName(test) + "-" + seed + extension);
         try {
             Files.createDirectories(file.getParent());
             Files.write(file, content.getBytes(StandardCharsets.UTF_8)); // an abbreviation may split a surrogate pair

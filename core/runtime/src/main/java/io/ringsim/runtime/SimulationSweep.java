@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import io.ringsim.runtime.SeedRun.Verdict;
 import io.ringsim.runtime.commandline.BuildTool;
+import io.ringsim.runtime.commandline.ReportNames;
 import io.ringsim.runtime.commandline.SweepProperties;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,8 @@ public final class SimulationSweep {
     /**
      * {@return a copy with the given name}
      *
-     * @param name the title and file name of diagrams; by default, the calling test's class and its method or line
+     * @param name the title and file name of diagrams; by default, the calling test's class and its method or line. If
+     *     sweeps in one JVM have the same name, the second gets the suffix {@code .2}, and so on
      */
     public SimulationSweep named(String name) {
         return new SimulationSweep(count, settings, name, failOnFindings);
@@ -135,7 +137,8 @@ public final class SimulationSweep {
      */
     public void run(Body body) {
         var caller = CallingTest.find();
-        var test = new TestIdentity(name.isEmpty() ? caller.name() : name, caller.type());
+        var title = name.isEmpty() ? caller.name() : name;
+        var test = new TestIdentity(title + ReportNames.nextSuffix(title), caller.type());
         var sweep = new Sweep(
                 test, settings, count, failOnFindings, SweepProperties.system(), /* recordsMessages= */ false);
         var errors = new ArrayList<AssertionError>();

@@ -35,7 +35,7 @@ final class RingInvocations implements TestTemplateInvocationContextProvider {
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        var test = new TestMethod(
+        var test = TestMethod.nextExecution(
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
         var declared = findScenario(context);
         var scenario = declared.read(test.name());

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>After the test, running operations and timed faults end, the ring settles, and all invariants are checked. A
  * failure names the seed, the command that repeats it, and {@code target/ringsim/CLASS/METHOD/SEED/report.html}.
+ * If the method runs again, as under {@code @ParameterizedClass}, its folders are {@code METHOD.2}, {@code METHOD.3} and so on.
  *
  * <p>{@code -Dringsim.seed=17} runs one seed, and writes its report even if it passes. {@code -Dringsim.seeds=1000} and
  * {@code -Dringsim.seeds=200..300} run a range. Both can also be set as JUnit Platform configuration parameters.

@@ -73,7 +73,7 @@ public final class ScenarioFolder {
      * @throws UncheckedIOException if the folder cannot be listed
      */
     public Stream<DynamicTest> tests() {
-        var factory = TestMethod.findCallerOf(ScenarioFolder.class);
+        var factory = TestMethod.nextExecutionOfCaller(ScenarioFolder.class);
         var selectedFile = property(FILE_PROPERTY).map(name -> toAbsolute(Path.of(name)));
         if (selectedFile.isPresent() && !Files.isRegularFile(selectedFile.get())) {
             throw new IllegalArgumentException(selectedFile.get() + " is not a file; correct -D" + FILE_PROPERTY);

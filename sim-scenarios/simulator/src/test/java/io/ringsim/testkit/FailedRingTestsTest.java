@@ -13,10 +13,12 @@ import io.ringsim.report.ReplayCheck;
 import io.ringsim.report.RunFolder;
 import io.ringsim.run.RingRunner;
 import io.ringsim.run.ScriptedRun;
+import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DynamicTest;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -106,6 +111,22 @@ class FailedRingTestsTest {
     }
 
     @Disabled(FIXTURE)
+    @ParameterizedClass
+    @ValueSource(strings = {"n1", "n2"})
+    static class PerNode {
+        @RegisterExtension
+        static final RingScenario RING = RingScenario.ofNodes(2).numTokens(1).dataPerNode("1MiB");
+
+        @Parameter
+        String node = "";
+
+        @RingTest
+        void removes(SimulatedRing ring) {
+            ring.node(node).remove().await();
+        }
+    }
+
+    @Disabled(FIXTURE)
     static class Undeclared {
         @RingTest
         void runs(SimulatedRing ring) {}
@@ -119,6 +140,29 @@ class FailedRingTestsTest {
                 .contains("Seed 7 failed", "FailedRingTestsTest$Sized#asserts", "-Dringsim.seed=7", report.toString());
         assertThat(report).content().contains("test failed");
         assertReplays(Sized.class, "asserts");
+    }
+
+    @Test
+    void eachArgumentOfAClassHasItsOwnReport() {
+        var first = folder(PerNode.class, "removes").resolve("report.html");
+        var second = folder(PerNode.class, "removes.2").resolve("report.html");
+
+        assertThat(failures(PerNode.class, "removes"))
+                .containsSubsequence("remove n1", "PerNode#removes", first.toString())
+                .containsSubsequence("remove n2", "PerNode#removes", second.toString());
+        assertThat(first).content().contains("remove n1");
+        assertThat(second).content().contains("remove n2");
+    }
+
+    @Test
+    void eachExecutionOfAFactoryHasItsOwnReports(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("a.yaml"), SMALL + "timeline: [{ at: 1s, do: remove, node: n1 }]");
+        var files = RingScenario.files(folder.toString());
+
+        for (var name : List.of("OwnReports", "OwnReports.2")) {
+            assertThatThrownBy(files.tests().findFirst().orElseThrow().getExecutable()::execute)
+                    .hasMessageContaining(Path.of(name, "a.yaml").toString());
+        }
     }
 
     @Test
@@ -236,7 +280,7 @@ class FailedRingTestsTest {
     }
 
     private static Path folder(Class<?> type, String method) {
-        return new TestMethod(type, method).folder().resolve("7");
+        return SeededTests.reportDirectory().resolve(SeededTests.name(type), method, "7");
     }
 
     private static RunResult assertReplays(Class<?> type, String method) {

@@ -4,6 +4,7 @@ import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.Sweep;
 import io.ringsim.runtime.TestIdentity;
+import io.ringsim.runtime.commandline.ReportNames;
 import io.ringsim.runtime.commandline.SweepProperties;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
@@ -60,7 +61,7 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
                 .strict(test.strict());
         var name = SeededTests.name(context.getRequiredTestClass()) + "." + method.getName();
         return new Sweep(
-                new TestIdentity(name, method.getDeclaringClass()),
+                new TestIdentity(name + ReportNames.nextSuffix(name), method.getDeclaringClass()),
                 settings,
                 test.seeds(),
                 test.failOnFindings(),

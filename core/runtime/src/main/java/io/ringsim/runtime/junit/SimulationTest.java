@@ -47,7 +47,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * fewer of its delays and faults, at most 100 times ({@code -Dringsim.reruns}). The smallest failing run is reported as
  * the failure. The report lists the messages that led to the failure, and ends with the command that reruns the test
  * with that seed. A sequence diagram and the whole timeline are written to {@code target/ringsim}, or with Gradle to
- * {@code build/ringsim}.
+ * {@code build/ringsim}. If the method runs again, as under {@code @ParameterizedClass}, its name in these files gets the
+ * suffix {@code .2}, {@code .3} and so on.
  *
  * <p>{@code -Dringsim.seed=17} runs a single seed, {@code -Dringsim.seeds=1000} runs seeds 1 to 1000, and
  * {@code -Dringsim.seeds=200..300} runs that range. Both properties can also be set as JUnit Platform configuration
