@@ -34,9 +34,8 @@ final class CapacityCheck {
         double bytes = 0;
         for (var keyspace : keyspaces) {
             for (var table : keyspace.rowTables()) {
-                int replicas = Math.min(
-                        ring.nodes().size(),
-                        Replications.toStrategy(keyspace.replication()).replicationFactor());
+                int replicas =
+                        Replications.replicaCount(Replications.toStrategy(keyspace.replication()), ring.nodeCounts());
                 bytes += (HEAP_PER_VALUE_BYTE * table.rowBytes() + HEAP_PER_ROW_BYTES) * table.rows() * replicas;
             }
         }

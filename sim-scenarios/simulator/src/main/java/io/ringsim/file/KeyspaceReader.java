@@ -188,7 +188,9 @@ final class KeyspaceReader {
                 .filter(node -> !Replications.isPerDatacenter(strategy)
                         || strategy.replicationFactor(node.location().datacenter()) > 0)
                 .count();
-        double share = Math.min(1, (double) strategy.replicationFactor() / Math.max(1, replicatingNodeCount));
+        double share =
+                (double) Replications.replicaCount(strategy, symbols.ring().nodeCounts())
+                        / Math.max(1, replicatingNodeCount);
         return new KeyspaceSpec.Table(name, Math.round(bytes * share), new TreeMap<>());
     }
 

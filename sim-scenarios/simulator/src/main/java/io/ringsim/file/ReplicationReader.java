@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads {@code replication:} of a keyspace, and checks that the initial ring has enough nodes for the replicas. */
+/** Reads {@code replication:} of a keyspace, and warns if the initial ring has fewer nodes than replicas. */
 final class ReplicationReader {
     private static final List<String> USUAL_STRATEGIES = List.of("SimpleStrategy", "NetworkTopologyStrategy");
 
@@ -68,7 +68,7 @@ final class ReplicationReader {
                 .toList();
         try {
             KeyspaceSpec.Replication replication = Replications.validate(className, options, datacenters);
-            checkFactors(replicationKeys, Replications.toStrategy(replication), replication.options());
+            checkFactors(replicationKeys, Replications.toStrategy(replication));
             return Optional.of(replication);
         } catch (InvalidPluginOptionsException invalid) {
             PluginSyntax.report(invalid, replicationKeys);
@@ -79,36 +79,20 @@ final class ReplicationReader {
         }
     }
 
-    /** Reports each replication factor that exceeds the number of initial nodes in its datacenter or in the ring. */
-    private void checkFactors(Keys keys, ReplicationStrategy strategy, SortedMap<String, String> options) {
-        List<RingSpec.Datacenter> datacenters = symbols.ring().datacenters();
+    /** Warns of each factor that exceeds its nodes. It is an error if no initial node can store the keyspace's data. */
+    private void checkFactors(Keys keys, ReplicationStrategy strategy) {
         if (symbols.ring().nodes().isEmpty()) {
             return;
         }
-        if (!Replications.isPerDatacenter(strategy)) {
-            int nodeCount = symbols.ring().nodes().size();
-            if (strategy.replicationFactor() > nodeCount && options.containsKey(Replications.FACTOR)) {
-                reportTooManyReplicas(keys, Replications.FACTOR, strategy.replicationFactor(), "the ring", nodeCount);
+        var nodeCounts = symbols.ring().nodeCounts();
+        boolean hasReplicas = Replications.replicaCount(strategy, nodeCounts) > 0;
+        Replications.findNodeShortages(strategy, nodeCounts).forEach((option, shortage) -> {
+            String key = keys.has(option) ? option : Replications.FACTOR;
+            if (hasReplicas) {
+                symbols.problems().warning(keys.placeOfValue(key), shortage, Replications.SHORTAGE_REMEDY);
+            } else {
+                keys.error(key, shortage, "add the replicas with a step do: alter, once nodes have joined");
             }
-            return;
-        }
-        for (RingSpec.Datacenter datacenter : datacenters) {
-            int factor = Integer.parseInt(
-                    options.getOrDefault(datacenter.name(), "0").strip());
-            if (factor > datacenter.nodes().size()) {
-                String key = keys.has(datacenter.name()) ? datacenter.name() : Replications.FACTOR;
-                reportTooManyReplicas(
-                        keys, key, factor, datacenter.name(), datacenter.nodes().size());
-            }
-        }
-    }
-
-    private static void reportTooManyReplicas(Keys keys, String key, int factor, String scope, int nodeCount) {
-        keys.error(
-                key,
-                factor + " replicas, but " + scope + " has " + nodeCount + " node" + (nodeCount == 1 ? "" : "s"),
-                nodeCount == 0
-                        ? "add the replicas with a step do: alter, once nodes have joined"
-                        : "lower the replication factor or add nodes");
+        });
     }
 }

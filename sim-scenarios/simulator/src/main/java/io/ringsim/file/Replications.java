@@ -1,5 +1,6 @@
 package io.ringsim.file;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.nodetool.DescribedSchema;
 import io.ringsim.ring.DatacenterShardStrategy;
@@ -8,6 +9,8 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.scenario.KeyspaceSpec;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,6 +18,9 @@ import java.util.TreeMap;
 public final class Replications {
     /** The option that sets one replication factor for all datacenters. */
     public static final String FACTOR = "replication_factor";
+
+    /** The remedy for a warning of {@link #findNodeShortages}. */
+    public static final String SHORTAGE_REMEDY = "consistency levels count the missing replicas until more nodes join";
 
     private static final String REMEDY =
             "use SimpleStrategy:3, NetworkTopologyStrategy:dc1=3,dc2=2 or NetworkTopologyStrategy:3 (each"
@@ -97,6 +103,43 @@ public final class Replications {
         if (options.put(name, factor) != null) {
             throw new MalformedTextException("'" + text + "' specifies " + name + " twice", REMEDY);
         }
+    }
+
+    /**
+     * Describes each replication factor that exceeds the nodes of its datacenter or of the ring. Every version of
+     * Cassandra accepts such a keyspace; since 3.11, {@code SimpleStrategy} and {@code NetworkTopologyStrategy} warn.
+     *
+     * @param nodeCounts the number of nodes in each datacenter
+     * @return the descriptions, keyed by the datacenter or by {@link #FACTOR}
+     */
+    public static SortedMap<String, String> findNodeShortages(
+            ReplicationStrategy strategy, Map<String, Integer> nodeCounts) {
+        var shortages = new TreeMap<String, String>();
+        if (isPerDatacenter(strategy)) {
+            nodeCounts.forEach(
+                    (datacenter, nodes) -> describeShortage(strategy.replicationFactor(datacenter), datacenter, nodes)
+                            .ifPresent(text -> shortages.put(datacenter, text)));
+        } else if (strategy.options().containsKey(FACTOR)) {
+            int nodes = nodeCounts.values().stream().mapToInt(Integer::intValue).sum();
+            describeShortage(strategy.replicationFactor(), "the ring", nodes)
+                    .ifPresent(text -> shortages.put(FACTOR, text));
+        }
+        return shortages;
+    }
+
+    private static Optional<String> describeShortage(int factor, String scope, int nodes) {
+        return factor > nodes
+                ? Optional.of(
+                        Amounts.count(factor, "replica") + ", but " + scope + " has " + Amounts.count(nodes, "node"))
+                : Optional.empty();
+    }
+
+    /** Returns the number of replicas that each range has with the given number of nodes in each datacenter. */
+    public static int replicaCount(ReplicationStrategy strategy, Map<String, Integer> nodeCounts) {
+        int possible = nodeCounts.entrySet().stream()
+                .mapToInt(nodes -> Math.min(nodes.getValue(), strategy.replicationFactor(nodes.getKey())))
+                .sum();
+        return Math.min(possible, strategy.replicationFactor());
     }
 
     /** Returns whether the strategy has a replication factor per datacenter. */

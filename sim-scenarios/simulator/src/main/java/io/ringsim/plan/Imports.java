@@ -154,7 +154,7 @@ public final class Imports {
                 partitioner, List.of(new RingSpec.Datacenter(DATACENTER, List.of("rack1"), numTokens, nodes)));
         var keyspaces = new ArrayList<KeyspaceSpec>();
         for (NodeConfig.KeyspaceConfig keyspace : config.keyspaces()) {
-            keyspaces.add(keyspace(keyspace, nodeCount));
+            keyspaces.add(keyspace(keyspace));
         }
         var description = config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".";
         return scenario(name, description, profile, ring, keyspaces, model(config, profile, List.of()));
@@ -191,16 +191,9 @@ public final class Imports {
                 /* alternatives= */ List.of());
     }
 
-    private static KeyspaceSpec keyspace(NodeConfig.KeyspaceConfig keyspace, int nodeCount) {
+    private static KeyspaceSpec keyspace(NodeConfig.KeyspaceConfig keyspace) {
         var options = new TreeMap<String, String>();
         options.put(Replications.FACTOR, keyspace.replicationFactor());
-        if (Integer.parseInt(keyspace.replicationFactor()) > nodeCount) {
-            throw BadInputException.in(
-                    "--nodes",
-                    keyspace.name() + " has " + keyspace.replicationFactor() + " replicas, more than the " + nodeCount
-                            + " nodes",
-                    "use --nodes " + keyspace.replicationFactor());
-        }
         try {
             return new KeyspaceSpec(
                     keyspace.name(),

@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.file.Replications;
 import io.ringsim.metric.Gauges;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
@@ -22,12 +23,16 @@ final class RingBalance {
         this.gauges = gauges;
         // Each keyspace starts with one byte, so that the keyspaces have equal weights if they are all empty.
         ring.design().keyspaces().forEach(keyspace -> keyspaceBytes.put(keyspace.name(), 1.0));
+        var nodeCounts = new TreeMap<String, Integer>();
+        ring.design()
+                .members()
+                .forEach(member -> nodeCounts.merge(member.location().datacenter(), 1, Integer::sum));
         for (var table : ring.design().sizedTables()) {
             var keyspace = table.id().keyspace();
             double replicatedBytes =
                     table.bytes().values().stream().mapToDouble(bytes -> bytes).sum();
-            int factor = ring.design().replicationOf(keyspace).replicationFactor();
-            keyspaceBytes.merge(keyspace, replicatedBytes / Math.max(1, factor), Double::sum);
+            int replicas = Replications.replicaCount(ring.design().replicationOf(keyspace), nodeCounts);
+            keyspaceBytes.merge(keyspace, replicatedBytes / Math.max(1, replicas), Double::sum);
         }
     }
 

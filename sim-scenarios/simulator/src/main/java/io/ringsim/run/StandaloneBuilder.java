@@ -1,10 +1,10 @@
 package io.ringsim.run;
 
+import io.ringsim.file.LoggedWarnings;
 import io.ringsim.file.RingTemplate;
 import io.ringsim.history.RunListener;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
-import io.ringsim.input.Problems;
 import io.ringsim.runtime.SeedRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.RingBuilder;
@@ -93,7 +93,8 @@ public final class StandaloneBuilder implements RingBuilder {
 
     private Scenario scenario() {
         try {
-            return template.read("ring", new Problems()).firstScenario();
+            return LoggedWarnings.read(problems -> template.read("ring", problems))
+                    .firstScenario();
         } catch (BadInputException invalid) {
             throw new IllegalArgumentException(invalid.getMessage(), invalid);
         }

@@ -6,7 +6,9 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.yaml.YamlText;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** The initial ring of a scenario. Its nodes start as running members, unless {@link Hosting#isFounding} is set. */
@@ -55,6 +57,14 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Ho
                 .mapToInt(Datacenter::numTokens)
                 .findFirst()
                 .orElse(0);
+    }
+
+    /** Returns the number of initial nodes in each datacenter. */
+    public Map<String, Integer> nodeCounts() {
+        var counts = new LinkedHashMap<String, Integer>();
+        datacenters.forEach(
+                datacenter -> counts.put(datacenter.name(), datacenter.nodes().size()));
+        return counts;
     }
 
     /** Returns the remedy for a datacenter that is not declared. */

@@ -42,7 +42,8 @@ public interface RingBuilder {
      * Sets the replication factor in each datacenter. The keyspace uses NetworkTopologyStrategy if the ring has several racks
      * or datacenters, and otherwise SimpleStrategy.
      *
-     * @param factor at most the number of initial members; the default is 3, or that number if it is smaller
+     * @param factor the default is 3, or the number of initial members if it is smaller. A factor above that number
+     *     logs a warning
      */
     RingBuilder replicationFactor(int factor);
 

@@ -1,5 +1,6 @@
 package io.ringsim.testkit;
 
+import io.ringsim.file.LoggedWarnings;
 import io.ringsim.file.RingTemplate;
 import io.ringsim.input.BadInputException;
 import io.ringsim.runtime.commandline.SeedRange;
@@ -166,7 +167,7 @@ public final class RingScenario implements Extension {
     /** Parses the equivalent scenario file. */
     Scenario read(String name) {
         try {
-            var experiment = ScenarioFolder.read(problems -> template.read(name, problems));
+            var experiment = LoggedWarnings.read(problems -> template.read(name, problems));
             if (experiment.isSweep()) {
                 throw BadInputException.in(
                         name,

@@ -3,11 +3,10 @@ package io.ringsim.testkit;
 import io.ringsim.experiment.EveryMessage;
 import io.ringsim.file.Experiment;
 import io.ringsim.file.ExperimentReader;
-import io.ringsim.file.PluginChecks;
+import io.ringsim.file.LoggedWarnings;
 import io.ringsim.file.ScenarioDirectory;
 import io.ringsim.file.Variant;
 import io.ringsim.input.BadInputException;
-import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.run.RingRunner;
@@ -23,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -102,7 +100,7 @@ public final class ScenarioFolder {
                 : PlatformFiles.withSlashes(folder.relativize(file));
         Experiment experiment;
         try {
-            experiment = read(problems -> ExperimentReader.read(
+            experiment = LoggedWarnings.read(problems -> ExperimentReader.read(
                             Source.read(file), toAbsolute(file.resolve("..")), List.of(), List.of(), problems))
                     .mapScenarios(scenario -> scenario.requireActivity(file.toString()));
         } catch (BadInputException invalid) {
@@ -137,23 +135,6 @@ public final class ScenarioFolder {
         report.startTimer();
         report.requirePassed(
                 scenario, report.runWithSeedDetails(seed, () -> new RingRunner().run(scenario, seed, report)));
-    }
-
-    /**
-     * Reads a scenario, and logs its warnings. Warnings about plug-ins that have no effect are left out here, and are
-     * reported after the run, when all steps are known.
-     */
-    static Experiment read(Function<Problems, Experiment> reader) {
-        var problems = new Problems();
-        var experiment = reader.apply(problems);
-        var idlePluginWarnings = experiment.variants().stream()
-                .flatMap(variant -> PluginChecks.findIdlePlugins(variant.scenario()).stream())
-                .map(PluginChecks.Idle::what)
-                .toList();
-        problems.warnings().stream()
-                .filter(warning -> !idlePluginWarnings.contains(warning.what()))
-                .forEach(warning -> TestReport.warn(warning.headline()));
-        return experiment;
     }
 
     private static Path toAbsolute(Path path) {

@@ -2,6 +2,7 @@ package io.ringsim.testkit;
 
 import io.ringsim.explain.HistoryRecorder;
 import io.ringsim.explain.Offender;
+import io.ringsim.file.LoggedWarnings;
 import io.ringsim.file.ScenarioLock;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
@@ -100,15 +101,11 @@ final class TestReport implements RunListener {
         if (result.outcome() != RunResult.Verdict.PASSED) {
             throw saveFailure(new AssertionError(result.summary()), scenario, result);
         }
-        result.warnings().forEach(warning -> warn(scenario.name() + ", seed " + result.seed() + ": " + warning));
+        result.warnings()
+                .forEach(warning -> LoggedWarnings.warn(scenario.name() + ", seed " + result.seed() + ": " + warning));
         if (isAlwaysSaved) {
             save(scenario, result);
         }
-    }
-
-    /** Logs a warning with the JDK's logger, which prints it even without a logging backend. */
-    static void warn(String warning) {
-        System.getLogger(RingScenario.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
 
     /** Writes the run folder, and returns the failure with the run's warnings, the seed, the command and the report. */

@@ -167,7 +167,7 @@ final class RingOptions {
         RingView view = RingView.of(ring.design().ring());
         List<Keyspace> ringKeyspaces = replications.isEmpty()
                 ? selectedKeyspaces(ring.design().keyspaces())
-                : keyspacesFromOptions(memberDatacenters(view));
+                : keyspacesFromOptions(memberDatacenters(view), shell);
         return new LoadedRing(
                 source.name(),
                 view,
@@ -249,7 +249,7 @@ final class RingOptions {
                     files,
                     new ImportedCluster.Choices(
                             keyspaceNames,
-                            explicitKeyspaces(reported, files),
+                            explicitKeyspaces(reported, files, shell),
                             selectedProfile.tokenAllocator().isPresent(),
                             seed()));
             return new LoadedRing(
@@ -271,7 +271,7 @@ final class RingOptions {
      * Returns the keyspaces that {@code --replication} defines. Without {@code --keyspace}, the one replication applies
      * to every keyspace that the files name.
      */
-    private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files) {
+    private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files, Shell shell) {
         if (replications.isEmpty()) {
             if (keyspaceNames.size() > 1 && files.keyspaceNames().isEmpty()) {
                 throw BadInputException.in(
@@ -281,9 +281,11 @@ final class RingOptions {
             }
             return List.of();
         }
-        List<Keyspace> configured = keyspacesFromOptions(ring.members().stream()
-                .map(node -> node.location().datacenter())
-                .toList());
+        List<Keyspace> configured = keyspacesFromOptions(
+                ring.members().stream()
+                        .map(node -> node.location().datacenter())
+                        .toList(),
+                shell);
         return keyspaceNames.isEmpty() && !files.keyspaceNames().isEmpty()
                 ? files.keyspaceNames().stream()
                         .map(name -> new Keyspace(name, configured.get(0).replication()))
@@ -302,7 +304,7 @@ final class RingOptions {
      *
      * @param datacenters the datacenter of each member, with one entry per member
      */
-    private List<Keyspace> keyspacesFromOptions(List<String> datacenters) {
+    private List<Keyspace> keyspacesFromOptions(List<String> datacenters, Shell shell) {
         if (keyspaceNames.isEmpty() && replications.size() > 1) {
             throw BadInputException.in(
                     "--keyspace",
@@ -329,6 +331,7 @@ final class RingOptions {
             parseKeyspace(name, replications.get(i), memberCounts, problems).ifPresent(ringKeyspaces::add);
         }
         problems.throwIfAny();
+        shell.warn(problems.warnings());
         return ringKeyspaces;
     }
 
@@ -337,35 +340,15 @@ final class RingOptions {
         try {
             KeyspaceSpec.Replication spec = Replications.parse(replication, memberCounts.keySet());
             ReplicationStrategy strategy = Replications.toStrategy(spec);
-            describeNodeShortage(strategy, memberCounts)
-                    .ifPresent(message -> problems.add(
-                            Problem.error("--replication " + replication, message, "lower the replication factor")));
+            for (String shortage :
+                    Replications.findNodeShortages(strategy, memberCounts).values()) {
+                problems.add(Problem.warning("--replication " + replication, shortage, Replications.SHORTAGE_REMEDY));
+            }
             return Optional.of(new Keyspace(name, strategy));
         } catch (IllegalArgumentException invalid) {
             problems.add(Problem.error("--replication " + replication, String.valueOf(invalid.getMessage()), ""));
             return Optional.empty();
         }
-    }
-
-    /** Returns an error message if the ring or a datacenter has fewer members than replicas. */
-    private static Optional<String> describeNodeShortage(
-            ReplicationStrategy strategy, Map<String, Integer> memberCounts) {
-        if (!Replications.isPerDatacenter(strategy)) {
-            int memberCount =
-                    memberCounts.values().stream().mapToInt(Integer::intValue).sum();
-            return strategy.replicationFactor() > memberCount
-                    ? Optional.of(
-                            strategy.replicationFactor() + " replicas, but the ring has " + memberCount + " members")
-                    : Optional.empty();
-        }
-        for (Map.Entry<String, Integer> datacenter : memberCounts.entrySet()) {
-            int factor = strategy.replicationFactor(datacenter.getKey());
-            if (factor > datacenter.getValue()) {
-                return Optional.of(factor + " replicas, but " + datacenter.getKey() + " has " + datacenter.getValue()
-                        + " members");
-            }
-        }
-        return Optional.empty();
     }
 
     /** Throws {@link BadInputException} if the ring has no known keyspace. */

@@ -130,7 +130,6 @@ class RingCommandsTest {
                                 Golden.resource("operators/05-two-dc-one-down-1.0.txt")
                                         .toString(),
                                 "alice"),
-                        CommandResult.with("replicas", "--ring", RING, "--replication", "SimpleStrategy:4", "alice"),
                         CommandResult.with("replicas", "--ring", RING, "--replication", "SimplyStrategy:2", "alice"),
                         CommandResult.with(
                                 "replicas", "--ring", RING, "--replication", "NetworkTopologyStrategy:dc9=2", "alice"),

@@ -1,3 +1,0 @@
-ringsim: 1
-ring: { datacenters: { dc1: { racks: [r1, r2], nodes: 3, num_tokens: 4 } } }
-keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 4 }, tables: { t: { data_per_node: 1GiB } } } }
