@@ -304,7 +304,7 @@ class ImportCommandTest {
                         "storage-conf",
                         config("storage-conf.xml"),
                         "--nodes",
-                        "2",
+                        "-2",
                         "-o",
                         file.toString(),
                         "--force"),
