@@ -2,6 +2,7 @@ package io.ringsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,11 @@ class NamedCausesTest {
         assertThat(CommandResult.with("import", "cassandra.yaml", config.toString())
                         .err())
                 .contains("cassandra.yaml:1:1: a Markdown code fence");
+    }
+
+    @Test
+    void anExtensionInCapitalsIsNotPartOfTheName() {
+        assertThat(ScenarioReader.nameOf(Path.of("join.YAML"))).isEqualTo("join");
     }
 
     @Test

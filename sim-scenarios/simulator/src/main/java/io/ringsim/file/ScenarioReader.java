@@ -410,7 +410,7 @@ public final class ScenarioReader {
     public static String nameOf(Path path) {
         Path file = path.getFileName();
         String name = file == null ? "" : file.toString();
-        if (name.matches(".*\\.ya?ml")) {
+        if (name.matches("(?i).*\\.ya?ml")) {
             name = name.substring(0, name.lastIndexOf('.'))
                     .replaceAll("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{M}\\p{N}._-]+$", "")
                     .replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-");
