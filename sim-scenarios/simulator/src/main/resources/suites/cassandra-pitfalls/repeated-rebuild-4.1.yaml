@@ -13,9 +13,9 @@ keyspaces:
     tables: { orders: { data_per_node: 100MiB, sstables: 1 } }
 timeline:
   - { at: 10s, do: alter, node: n1, keyspace: shop, dc: new, replication_factor: 3 }
-  - { after: previous, do: rebuild, node: n4 }
-  - { after: previous, do: rebuild, node: n4, from: old }
-  - { after: previous, do: rebuild, node: n5, from: old }
-  - { after: previous, do: rebuild, node: n6, from: old }
+  - { after: previous, do: rebuild, node: n4, keyspace: shop }
+  - { after: previous, do: rebuild, node: n4, keyspace: shop, from: old }
+  - { after: previous, do: rebuild, node: n5, keyspace: shop, from: old }
+  - { after: previous, do: rebuild, node: n6, keyspace: shop, from: old }
 expect:
   - { violated: every replica holds its ranges }

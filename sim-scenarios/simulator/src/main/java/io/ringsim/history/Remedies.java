@@ -7,6 +7,7 @@ import io.ringsim.host.setting.Profile;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.OperationKind;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Fault;
@@ -73,8 +74,22 @@ record Remedies(RunResult run, FailedOperation failed, OperationRun attempt) {
             case CONCURRENT_CHANGE, RANGES_MOVING -> awaitOtherChange();
             case DISK_FULL ->
                 fault.isEmpty() ? Optional.of("use larger disks (model.disk.capacity)") : overcome(fault.get());
+            case NO_SOURCE -> fault.isEmpty() ? alterSystemKeyspaces() : overcome(fault.get());
             default -> fault.flatMap(this::overcome);
         };
+    }
+
+    /** With SimpleStrategy, some ranges of a system keyspace have no replica in the source datacenter of a rebuild. */
+    private Optional<String> alterSystemKeyspaces() {
+        var names = run.profile().flatMap(Profile::of).stream()
+                .flatMap(profile -> profile.operations().rules().systemKeyspaces().stream())
+                .map(Keyspace::name)
+                .toList();
+        return FailedOperation.keyspaceWithoutSource(failed.failure())
+                .filter(keyspace ->
+                        names.contains(keyspace) && failed.operation().equals(OperationKind.REBUILD.toString()))
+                .map(any -> "first alter each of " + names + " with the dc to stream from, or give " + subject()
+                        + " a keyspace");
     }
 
     private Optional<String> overcome(InjectedStep fault) {

@@ -11,9 +11,12 @@ import io.ringsim.input.Source;
 import io.ringsim.scenario.Expectation.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which sources a rebuild needs in each Cassandra version, and which ranges it skips. */
 class RebuildRulesTest {
@@ -58,6 +61,34 @@ class RebuildRulesTest {
 
         assertThat(last(run).outcome()).isEqualTo(outcome);
         assertThat(last(run).reason()).contains(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.11", "4.0", "5.0"})
+    void unalteredSystemKeyspacesFailTheRebuildOfALargerDatacenterUntilTheRemedyIsApplied(String profile) {
+        var ring = """
+            ring: { datacenters: { old: { nodes: 3, num_tokens: 8 }, new: { nodes: 3, num_tokens: 8 } } }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, old: 3, new: 3 }, tables: { orders: { data_per_node: 1MiB } } }
+            timeline:
+              - { at: 1s, do: wait }
+            """;
+        var rebuild = "  - { after: previous, do: rebuild, node: n4, from: old }";
+        var alters = Stream.of("system_auth", "system_distributed", "system_traces")
+                .map(
+                        "  - { after: previous, do: alter, node: n1, keyspace: %s, dc: old, replication_factor: 3 }\n"
+                                ::formatted)
+                .collect(Collectors.joining());
+        var failed = run(profile, ring + rebuild);
+
+        assertThat(last(failed).outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(failed.remedy())
+                .hasValue(
+                        "first alter each of [system_auth, system_distributed, system_traces] with the dc to stream from, or give rebuild n4 a keyspace");
+        assertThat(last(run(profile, ring + alters + rebuild)).outcome()).isEqualTo(Outcome.COMPLETED);
+        assertThat(last(run(profile, ring + rebuild.replace("from:", "keyspace: shop, from:")))
+                        .outcome())
+                .isEqualTo(Outcome.COMPLETED);
     }
 
     @Test

@@ -142,7 +142,7 @@ public record RangeMovement(
     /** Plans a rebuild from the nodes of one datacenter. */
     public static MovementPlan rebuild(
             RingView view, List<Keyspace> keyspaces, NodeId node, String fromDatacenter, SourceChoice choice) {
-        return SystemKeyspaceChecks.rebuild(
+        return SystemKeyspaceChecks.fetch(
                 keyspaces, choice, subset -> RebuildPlanner.fromDatacenter(view, subset, node, fromDatacenter, choice));
     }
 

@@ -53,29 +53,6 @@ final class SystemKeyspaceChecks {
         return movement.transfers().stream().map(Transfer::to).distinct().toList();
     }
 
-    /**
-     * Plans a rebuild from one datacenter. Operators alter the replication of the system keyspaces when they add a
-     * datacenter, so those keyspaces may no longer have the default replication that is assumed here. If their plan is
-     * rejected, the rebuild therefore only gets a warning, except before 4.0, where the one replica of
-     * {@code system_auth} fails nearly every such rebuild.
-     */
-    static MovementPlan rebuild(
-            List<Keyspace> keyspaces, SourceChoice choice, Function<List<Keyspace>, MovementPlan> planner) {
-        return choice.rules().countsRebuildingNodeAsSource()
-                ? fetch(keyspaces, choice, planner)
-                : plan(keyspaces, choice, planner, SystemKeyspaceChecks::combineRebuild);
-    }
-
-    private static MovementPlan combineRebuild(RangeMovement movement, MovementPlan systemPlan) {
-        if (systemPlan instanceof RangeMovement systemMovement) {
-            return withWarnings(movement, systemMovement.warnings());
-        }
-        var warning = new MovementWarning.Other(
-                "if the system keyspaces still use SimpleStrategy, the rebuild fails with \"Unable to find"
-                        + " sufficient sources\": alter them to NetworkTopologyStrategy first");
-        return withWarnings(movement, List.of(warning));
-    }
-
     /** Plans the given keyspaces. Unless that plan is rejected, combines it with a plan for the system keyspaces. */
     private static MovementPlan plan(
             List<Keyspace> keyspaces,
