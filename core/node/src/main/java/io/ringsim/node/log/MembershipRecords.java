@@ -75,6 +75,12 @@ final class MembershipRecords {
 
     void onMembership(Membership.Event event) {
         departed.addAll(topology.trackUnrecordedDepartures(event));
+        var knowledge = local.knowledge();
+        if (local.isNormal()
+                && knowledge.topology().isEmpty()
+                && !knowledge.view().knows(self)) {
+            departed.add(self); // gossip has given its tokens to another node
+        }
         boolean mayCreateWork = event instanceof Membership.PeersUp
                 || event instanceof Membership.PeersDown
                 || event instanceof Membership.DiscoveryCompleted
