@@ -1,4 +1,5 @@
 # One of seven nodes dies permanently. Another node removes it, and the remaining replicas stream its ranges.
+# In a Cassandra profile the node rejoins, and the run fails: see cassandra-pitfalls/returning-node-5.0.
 ringsim: 1
 name: remove
 description: A dead node is removed from a ring of seven with 16 vnodes each and RF 3. It cannot rejoin when it restarts.

@@ -75,8 +75,6 @@ class SuitesTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource({
-        "remove, 42",
-        "remove, 1",
         "replace, 42",
         "replace, 1",
         "grow-and-shrink, 42",
@@ -93,6 +91,13 @@ class SuitesTest {
     })
     void endsWithTheSameRingOnEveryNodeOverGossip(String suite, long seed) {
         check(suite, seed, List.of("profile=2.1"));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(longs = {42, 1})
+    void theRemovedNodeRejoinsOverGossip(long seed) {
+        check("remove", seed, List.of("profile=2.1", "expect.2.state=NORMAL"));
     }
 
     @Tag("full")
