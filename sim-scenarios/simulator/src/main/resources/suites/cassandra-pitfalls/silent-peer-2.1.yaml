@@ -1,5 +1,5 @@
 # A peer stops responding for half an hour in the middle of a stream. No connection is closed, so only a timeout can end
-# the session (CASSANDRA-8611, CASSANDRA-11840). Cassandra 2.1 waits for an hour: the bootstrap appears to hang, and
+# the session (CASSANDRA-8611, CASSANDRA-11840). Cassandra 2.1 waits for 24 hours: the bootstrap appears to hang, and
 # continues when the peer responds again. Cassandra 4.1 times out after ten minutes, and the bootstrap must be resumed.
 # This scenario uses profile 2.1.
 ringsim: 1

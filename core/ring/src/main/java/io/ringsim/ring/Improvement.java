@@ -196,7 +196,7 @@ public enum Improvement {
      * A repair fails if a replica is silent for 150 s, or takes three hours to validate a range. A stream session fails
      * after 10 minutes without progress, unless the socket timeout is longer.
      *
-     * <p>A repair waits for as long as the replica is up, and a session for 12 hours.
+     * <p>A repair waits for as long as the replica is up, and a session for 12 hours since 4.1, and for ever before.
      */
     BOUNDED_WAITS_FOR_REPLICAS
 }
