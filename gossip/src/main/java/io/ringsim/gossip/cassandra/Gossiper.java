@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * and requests the ones it lacks (Ack), which this node then sends (Ack2). {@link PeerStates} processes the received
  * states.
  *
- * <p>A starting node first fetches the ring's state from a seed or a peer without joining gossip (the shadow round). It then
- * sends its own Syn, and peers request its state when they see it in the digests.
+ * <p>A starting node first fetches the ring's state from a seed or a peer without joining gossip (the shadow
+ * round). It then sends its own Syn, and peers request its state when they see it in the digests.
  */
 final class Gossiper extends AbstractBehavior<Gossiper.Message>
         implements Membership.CommandHandler<Behavior<Gossiper.Message>> {
