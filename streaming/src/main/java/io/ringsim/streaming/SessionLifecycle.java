@@ -220,7 +220,7 @@ final class SessionLifecycle {
                     : failLocally(setup.wire().self(), timeout.cause(), activityWithoutPeer + ": " + timeout.reason());
         }
         maybeCheckAtExpiry(timeout);
-        if (tick == Tick.INSTANCE && hasPeer && setup.settings().sendsKeepAlives()) {
+        if (tick == Tick.INSTANCE && hasPeer && setup.settings().hasKeepAlivesOn()) {
             setup.wire().send(new KeepAlive(setup.id(), pause));
         }
         return Behaviors.same();

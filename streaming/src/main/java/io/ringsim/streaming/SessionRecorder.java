@@ -58,7 +58,7 @@ public final class SessionRecorder {
     }
 
     /**
-     * Returns the timeout that would end the session first if nothing more happened, or empty if the session has ended. It
+     * Returns the timeout that would end the session first if nothing more happened, or empty if none would. It
      * reads the state of the session's actor, so only a simulation may call it.
      */
     public synchronized Optional<SessionTimeout> nextTimeout() {
@@ -102,7 +102,7 @@ public final class SessionRecorder {
     }
 
     synchronized void exposeTimeout(Supplier<SessionTimeout> timeout) {
-        nextTimeout = () -> Optional.of(timeout.get());
+        nextTimeout = () -> Optional.of(timeout.get()).filter(SessionTimeout::canExpire);
     }
 
     synchronized State state() {

@@ -115,7 +115,9 @@ final class SessionTimeouts {
 
     /** Returns the timeout for the progress of any file, with the cause that its expiry would have. */
     SessionTimeout ofTransferTask(FailureCause cause) {
-        var limit = settings.timeouts().streamTransferTaskTimeout();
+        var limit = settings.failsStalledTransfers()
+                ? settings.timeouts().streamTransferTaskTimeout()
+                : StreamingSettings.Timeouts.NO_TIMEOUT;
         var reason = "no progress for " + Amounts.duration(limit) + " (a fixed limit)";
         return new SessionTimeout(remaining(lastProgressNanos, limit), cause, reason);
     }

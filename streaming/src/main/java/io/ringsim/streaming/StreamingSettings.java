@@ -22,6 +22,9 @@ import org.immutables.value.Value;
  *     Cassandra feature (default false)
  * @param failsIdleSessions whether the socket timeout also ends a session that has received only keep-alive
  *     messages for at least 10 minutes; not a Cassandra feature (default true)
+ * @param failsStalledTransfers whether a session fails after {@link Timeouts#streamTransferTaskTimeout}, as in
+ *     {@code StreamTransferTask#timeout} since Cassandra 4.1. Before that, {@code StreamTransferTask#scheduleTimeout}
+ *     only released the file (default true)
  * @param sendsKeepAlives whether a session sends keep-alive messages, as Cassandra does since 3.10 (CASSANDRA-11841).
  *     Without them, the socket timeout also ends a session whose peer is only busy (default true)
  * @param resumesStreams whether receivers keep the files of failed sessions for later ones, and messages are numbered; not a
@@ -40,6 +43,7 @@ public record StreamingSettings(
         int maxStreamingRetries,
         boolean resumeRetries,
         boolean failsIdleSessions,
+        boolean failsStalledTransfers,
         boolean sendsKeepAlives,
         boolean resumesStreams,
         Duration resumeTimeout,
@@ -83,30 +87,46 @@ public record StreamingSettings(
      *
      * @param streamingSocketTimeout how long a session may receive no message from its peer, or transfer no content on
      *     its data channel, before it fails
-     * @param streamingKeepAlivePeriod the interval between checks of the timeouts, and between keep-alive messages
-     * @param streamTransferTaskTimeout how long a session may make no progress on any file before it fails, as in
-     *     Cassandra 4.1; Cassandra 2.1 treated the file as received instead
+     * @param streamingKeepAlivePeriod the interval between checks of the timeouts, and between keep-alive messages.
+     *     Zero turns those messages off, as in {@code StreamingMultiplexedChannel#scheduleKeepAliveTask} since Cassandra
+     *     4.1. It also turns the socket timeout off, because those versions have no timeout for reads
+     * @param streamTransferTaskTimeout how long a session may make no progress on any file, if {@link
+     *     StreamingSettings#failsStalledTransfers}
      */
     public record Timeouts(
             Duration streamingSocketTimeout, Duration streamingKeepAlivePeriod, Duration streamTransferTaskTimeout) {
         /** An effectively infinite timeout (100 years). */
-        private static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
+        static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
+
+        private static final Duration DEFAULT_PERIOD = Duration.ofMinutes(5);
 
         /**
          * Validates the timeouts.
          *
-         * @throws IllegalArgumentException if the keep-alive period or the socket timeout is not positive
+         * @throws IllegalArgumentException if the keep-alive period is negative, or the socket timeout is not positive
          */
         public Timeouts {
-            if (streamingKeepAlivePeriod.toNanos() < 1 || streamingSocketTimeout.compareTo(Duration.ofNanos(2)) < 0) {
-                throw new IllegalArgumentException("the keep-alive period and the socket timeout must be positive");
+            if (streamingKeepAlivePeriod.isNegative() || streamingSocketTimeout.compareTo(Duration.ofNanos(2)) < 0) {
+                throw new IllegalArgumentException(
+                        "the keep-alive period must not be negative, and the socket timeout must be positive");
+            }
+            if (streamingKeepAlivePeriod.isZero()) {
+                streamingSocketTimeout = NO_TIMEOUT;
             }
         }
 
-        /** {@return the keep-alive period, shortened to at most half of the socket timeout} */
+        /** {@return the interval between checks: the keep-alive period, but at most half of the socket timeout} */
         public Duration effectivePeriod() {
+            if (streamingKeepAlivePeriod.isZero()) {
+                return DEFAULT_PERIOD;
+            }
             var half = streamingSocketTimeout.dividedBy(2);
             return half.compareTo(streamingKeepAlivePeriod) < 0 ? half : streamingKeepAlivePeriod;
+        }
+
+        /** Returns Cassandra's default keep-alive period and transfer task timeout, with a socket timeout. */
+        static Timeouts of(Duration socketTimeout) {
+            return new Timeouts(socketTimeout, DEFAULT_PERIOD, Duration.ofHours(12));
         }
 
         Timeouts withSocketTimeout(Duration timeout) {
@@ -195,6 +215,7 @@ public record StreamingSettings(
     public static StreamingSettings defaults() {
         return profile21()
                 .withFailsIdleSessions(true)
+                .withFailsStalledTransfers(true)
                 .withSendsKeepAlives(true)
                 .withResumesStreams(true)
                 .withResumeTimeout(Duration.ofMinutes(2))
@@ -203,8 +224,8 @@ public record StreamingSettings(
     }
 
     /**
-     * {@return the defaults of Cassandra 2.1} These are 200 Mbit/s, 3 retries and a socket timeout of one hour.
-     * There are no keep-alive messages: the timeout is the {@code SO_TIMEOUT} of each read in {@code ConnectionHandler}.
+     * {@return the defaults of Cassandra 2.1} These are 200 Mbit/s, 3 retries and a socket timeout of 24 hours
+     * ({@code Config#streaming_socket_timeout_in_ms}, since 2.1.15). There are no keep-alive messages: the timeout is the {@code SO_TIMEOUT} of each read in {@code ConnectionHandler}.
      */
     public static StreamingSettings profile21() {
         return new StreamingSettings(
@@ -212,19 +233,20 @@ public record StreamingSettings(
                 /* maxStreamingRetries= */ 3,
                 /* resumeRetries= */ false,
                 /* failsIdleSessions= */ false,
+                /* failsStalledTransfers= */ false,
                 /* sendsKeepAlives= */ false,
                 /* resumesStreams= */ false,
                 /* resumeTimeout= */ Duration.ZERO,
                 Throughput.of(MEGABITS_200, MEGABITS_200),
                 /* streamingConnectionsPerHost= */ 1,
-                new Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(12)),
+                Timeouts.of(Duration.ofHours(24)),
                 Chunks.DEFAULT,
                 /* policy= */ Optional.empty());
     }
 
     /**
      * {@return the defaults of Cassandra 0.6} Files are sent one at a time, unthrottled. Cassandra 0.6 resent a corrupt
-     * file indefinitely; RingSim fails the session after 3 retries.
+     * file indefinitely; RingSim fails the session after 3 retries, or after an hour without a message.
      */
     public static StreamingSettings profile06() {
         var cassandra21 = profile21();
@@ -233,12 +255,13 @@ public record StreamingSettings(
                 cassandra21.maxStreamingRetries(),
                 /* resumeRetries= */ false,
                 /* failsIdleSessions= */ false,
+                /* failsStalledTransfers= */ false,
                 /* sendsKeepAlives= */ false,
                 /* resumesStreams= */ false,
                 /* resumeTimeout= */ Duration.ZERO,
                 Throughput.of(0, 0),
                 /* streamingConnectionsPerHost= */ 1,
-                cassandra21.timeouts(),
+                Timeouts.of(Duration.ofHours(1)),
                 Chunks.DEFAULT,
                 /* policy= */ Optional.empty());
     }
@@ -253,12 +276,13 @@ public record StreamingSettings(
                 /* maxStreamingRetries= */ 0,
                 /* resumeRetries= */ false,
                 /* failsIdleSessions= */ false,
+                /* failsStalledTransfers= */ true,
                 /* sendsKeepAlives= */ true,
                 /* resumesStreams= */ false,
                 /* resumeTimeout= */ Duration.ZERO,
                 new Throughput(MEBIBYTES_24, MEBIBYTES_24, Optional.of(Throughput.of(MEBIBYTES_24, MEBIBYTES_24))),
                 /* streamingConnectionsPerHost= */ 1,
-                new Timeouts(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofHours(12)),
+                Timeouts.of(Duration.ofMinutes(10)),
                 Chunks.DEFAULT,
                 /* policy= */ Optional.empty());
     }
@@ -277,6 +301,11 @@ public record StreamingSettings(
     /** Returns whether a plug-in replaces the default policy, which needs no measurements and never changes the rate. */
     boolean hasPolicyPlugin() {
         return policy.isPresent();
+    }
+
+    /** Returns whether the protocol has keep-alive messages, and their period has not turned them off. */
+    boolean hasKeepAlivesOn() {
+        return sendsKeepAlives && !timeouts.streamingKeepAlivePeriod().isZero();
     }
 
     /** Returns whether a receiver keeps the valid part of a damaged file, because the policy may resume after it. */

@@ -24,9 +24,10 @@
  * <p><b>The record.</b> Each end keeps one {@link io.ringsim.spi.SessionRecord} in its
  * {@link io.ringsim.streaming.SessionRecorder}. Its events carry that record, and nothing else counts its files or bytes.
  *
- * <p><b>Termination.</b> Each end of a session ends exactly once and within bounded time. A session fails on a failure
+ * <p><b>Termination.</b> Each end of a session ends at most once. A session fails on a failure
  * message from the peer, a lost connection, a silent peer ({@code streaming_socket_timeout}) or lack of progress
- * for 12 hours. Either both ends complete, or at least one end fails.
+ * for 12 hours. As in Cassandra, a profile before 4.1 has no such limit, so its session with a live peer can wait for ever.
+ * Either both ends complete, or at least one end fails.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -279,6 +279,7 @@ class FailingSessionsTest {
     void aStalledSessionTimesOutEvenIfThePeerIsAlive() {
         var settings = StreamingSettings.profile21()
                 .withSendsKeepAlives(true)
+                .withFailsStalledTransfers(true)
                 .withTimeouts(new StreamingSettings.Timeouts(
                         Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(2)));
         try (var ring = new StreamRing(13, settings, StorageSettings.defaults())) {

@@ -1,11 +1,14 @@
 package io.ringsim.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.input.Units;
 import io.ringsim.run.RingRunner;
 import io.ringsim.verdict.FailedOperation;
 import java.nio.file.Path;
@@ -30,12 +33,13 @@ class StreamTimeoutsTest {
             """;
 
     private static RunResult.OperationRun run(String fault, String... settings) {
+        return runScenario(fault, settings).operations().getFirst();
+    }
+
+    private static RunResult runScenario(String fault, String... settings) {
         var source = Source.of("s.yaml", RING.formatted(fault));
         var scenario = ScenarioReader.read(source, Path.of("."), List.of(settings), new Problems());
-        return new RingRunner()
-                .run(scenario, 42, RunListener.SILENT)
-                .operations()
-                .getFirst();
+        return new RingRunner().run(scenario, 42, RunListener.SILENT);
     }
 
     @ParameterizedTest
@@ -71,6 +75,49 @@ class StreamTimeoutsTest {
                 "model.streaming_socket_timeout=7m");
 
         assertFailsAfter(operation, 7, "no message received for 7m (streaming_socket_timeout)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.6, 1h", "2.1, 1d", "3.11, 10m", "4.0, 10m", "5.0, 10m"})
+    void eachProfileHasItsSocketTimeout(String profile, String timeout) {
+        assertThat(Profile.of(profile).orElseThrow().streaming().socketTimeout())
+                .isEqualTo(Units.time(timeout));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.1, false", "3.11, false", "4.0, false", "4.1, true"})
+    void aStallOfTwelveHoursFailsASessionOnlySince41(String profile, boolean fails) {
+        var operation = run("fault: stuck-disk, node: n2, for: 13h", "profile=" + profile);
+
+        assertThat(operation.failure().isPresent()).isEqualTo(fails);
+        assertThat(operation.sessions().getFirst().ended()).isGreaterThan(Duration.ofHours(fails ? 12 : 13));
+    }
+
+    @Test
+    void aSessionThatNoTimeoutEndsIsReportedAsAHang() {
+        var run = runScenario("fault: loss, message: CHUNK", "profile=4.0");
+
+        assertThat(run.summary()).contains("hangs").doesNotContain("would time out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4.1, 0s, false", "5.0, 0s, false", "5.0, 5m, true"})
+    void aPeriodOfZeroTurnsOffKeepAlivesAndTheSocketTimeout(String profile, String period, boolean sendsKeepAlives) {
+        var run = runScenario(
+                "fault: stuck-disk, node: n2, for: 30m",
+                "profile=" + profile,
+                "model.streaming_keep_alive_period=" + period,
+                "expect=[{ messages: [KEEP_ALIVE], between: [n1, n2] }]");
+
+        assertThat(run.operations().getFirst().failure()).isEmpty();
+        assertThat(run.expectations()).singleElement().matches(result -> result.passed() == sendsKeepAlives);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ringsim", "3.11", "4.0"})
+    void theOtherProfilesCannotTurnOffKeepAlives(String profile) {
+        assertThatThrownBy(() -> run("fault: heal", "profile=" + profile, "model.streaming_keep_alive_period=0s"))
+                .hasMessageContaining("cannot turn keep-alive messages off");
     }
 
     private static void assertFailsAfter(RunResult.OperationRun operation, int minutes, String reason) {

@@ -167,7 +167,10 @@ public enum Profile {
                         .withSendsKeepAlives(true)
                         .withTimeouts(StreamingSettings.profile41().timeouts())
                         .withThroughput(MEGABITS_200, MEGABITS_200);
-            case V4_0 -> StreamingSettings.profile41().withThroughput(MEGABITS_200, MEGABITS_200);
+            case V4_0 ->
+                StreamingSettings.profile41()
+                        .withFailsStalledTransfers(false)
+                        .withThroughput(MEGABITS_200, MEGABITS_200);
             case V4_1, V5_0, RINGSIM -> StreamingSettings.profile41();
         };
     }

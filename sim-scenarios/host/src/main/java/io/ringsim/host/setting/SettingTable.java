@@ -153,12 +153,12 @@ public final class SettingTable {
     public static final Setting<Duration> STREAMING_KEEP_ALIVE_PERIOD = define(
             "streaming_keep_alive_period",
             TIME,
-            "The interval between the keep-alive messages of a session, up to half of the socket timeout. Profiles 0.6 and 2.1 send none.",
+            "The interval between the keep-alive messages of a session, up to half of the socket timeout. Profiles 0.6 and 2.1 send none. In 4.1 and 5.0, `0s` turns them off, and the socket timeout too.",
             List.of("1m"),
             tuning -> tuning.streaming().timeouts().streamingKeepAlivePeriod(),
             (tuning, period) -> tuning.with(tuning.streaming()
                     .withTimeouts(tuning.streaming().timeouts().withKeepAlivePeriod(period))),
-            (profile, period) -> checkKeepAlives(profile));
+            SettingTable::checkKeepAlives);
 
     public static final Setting<Duration> RING_DELAY = define(
             "ring_delay",
@@ -414,9 +414,14 @@ public final class SettingTable {
         }
     }
 
-    private static void checkKeepAlives(Profile profile) {
+    /** Before Cassandra 4.1, {@code scheduleKeepAliveTask} passes a period of zero to an executor, which rejects it. */
+    private static void checkKeepAlives(Profile profile, Duration period) {
         if (!profile.streaming().sendsKeepAlives()) {
             throw new Setting.NoEffect(profile, "sends no keep-alive messages", "use profile 3.11 or later");
+        }
+        if (period.isZero() && (profile == Profile.RINGSIM || !profile.isAtLeast(Profile.V4_1))) {
+            throw new Setting.NoEffect(
+                    profile, "cannot turn keep-alive messages off", "use a positive period, or profile 4.1 or 5.0");
         }
     }
 
