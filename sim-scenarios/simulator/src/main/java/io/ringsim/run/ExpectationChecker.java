@@ -22,16 +22,14 @@ import io.ringsim.scenario.Expectation.Finding;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.SentMessage;
 import io.ringsim.scenario.Step;
-import io.ringsim.spi.RangeStreamer.Direction;
-import io.ringsim.streaming.SessionMessage;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,20 +50,20 @@ final class ExpectationChecker implements Observations {
     /** The differences between the nodes' ring views at each of the {@link #comparisonTimes}. */
     private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
 
-    private final List<SessionMessage> sessionMessages = new ArrayList<>();
+    private final SentMessages sentMessages;
 
     ExpectationChecker(RunParts parts) {
         this.scenario = parts.scenario();
         this.parts = parts;
         this.ring = parts.ring;
-        if (scenario.expect().stream().anyMatch(Expectation::needsSessionMessages)) {
-            ring.probes().observeMessages(this::onSessionMessage);
-        }
-    }
-
-    private void onSessionMessage(SessionMessage message) {
-        if (message.direction() == Direction.SENT) {
-            sessionMessages.add(message);
+        var types = scenario.expect().stream()
+                .flatMap(expectation -> expectation.messageTypes().stream())
+                .distinct()
+                .toList();
+        this.sentMessages = new SentMessages(types);
+        if (!types.isEmpty()) {
+            ring.probes().observeMessages(sentMessages::onSessionMessage);
+            ring.network().observe(sentMessages);
         }
     }
 
@@ -128,8 +126,8 @@ final class ExpectationChecker implements Observations {
     }
 
     @Override
-    public List<SessionMessage> sessionMessages() {
-        return Collections.unmodifiableList(sessionMessages);
+    public List<SentMessage> sentMessages() {
+        return sentMessages.all();
     }
 
     boolean expectsDocumentedLoss() {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -52,17 +53,19 @@ final class RingLauncher {
         var startProgress = RunListener.SetUp.STARTING_NODES.progressCallback(
                 listener, scenario.ring().nodes().size());
         var options = new StartOptions(
-                initialRing.hostLayout(scenario),
-                modifySubsystems,
-                scenario.model().shortcuts(),
-                nonVoters(),
-                startProgress);
+                initialRing.hostLayout(scenario), modifySubsystems, shortcuts(), nonVoters(), startProgress);
         return RunningRing.start(
                 initialRing.design(),
                 initialRing.settings(),
                 SimulationSettings.defaults().seed(seed),
                 options,
                 emptyRing -> configure(emptyRing, assertions));
+    }
+
+    private Set<Shortcut> shortcuts() {
+        var shortcuts = new TreeSet<>(scenario.model().shortcuts());
+        scenario.expect().forEach(expectation -> shortcuts.removeIf(expectation::rulesOut));
+        return shortcuts;
     }
 
     private Set<NodeId> nonVoters() {

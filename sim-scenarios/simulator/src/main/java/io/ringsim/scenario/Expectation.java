@@ -1,6 +1,7 @@
 package io.ringsim.scenario;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +43,13 @@ public interface Expectation {
         return true;
     }
 
-    /** Returns whether the run must record {@link Observations#sessionMessages}. */
-    default boolean needsSessionMessages() {
+    /** Returns the types of the {@link Observations#sentMessages} that the run must record. */
+    default List<String> messageTypes() {
+        return List.of();
+    }
+
+    /** Returns whether the run must not use a shortcut, because that would hide what this expectation observes. */
+    default boolean rulesOut(Shortcut shortcut) {
         return false;
     }
 

@@ -9,7 +9,6 @@ import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.streaming.SessionMessage;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Violation;
@@ -81,8 +80,8 @@ public interface Observations {
     /** Returns the names of the steps that have requested the operation. */
     List<String> stepNamesOf(TrackedOperation operation);
 
-    /** Returns what the ends of all stream sessions have sent, in that order. Empty unless an expectation needs it. */
-    List<SessionMessage> sessionMessages();
+    /** Returns the messages that have one of the {@link Expectation#messageTypes}, in the order in which they were sent. */
+    List<SentMessage> sentMessages();
 
     /** Returns whether the operation has made no progress for longer than any timeout that could end it. */
     boolean hangs(TrackedOperation operation);

@@ -8,7 +8,9 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.intercept.Verb;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +38,9 @@ class ProtocolExpectationsTest {
         return Source.of("s.yaml", RING + "timeline: [" + timeline + "]\nexpect: [" + expectations + "]\n");
     }
 
-    private static RunResult run(String timeline, String expectations) {
-        var scenario = ScenarioReader.read(source(timeline, expectations), Path.of("."), List.of(), new Problems());
+    private static RunResult run(String timeline, String expectations, String... settings) {
+        var scenario =
+                ScenarioReader.read(source(timeline, expectations), Path.of("."), List.of(settings), new Problems());
         return new RingRunner().run(scenario, 1, RunListener.SILENT);
     }
 
@@ -67,6 +70,58 @@ class ProtocolExpectationsTest {
         var run = run(ONE_RETRY, "{ messages: " + messages + ", between: [n1, n2] }");
 
         assertThat(run.expectations()).singleElement().matches(result -> result.passed() == holds);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            5.0 | [STREAM_INIT from n2, PREPARE_SYN from n2, PREPARE_SYNACK from n1, PREPARE_ACK from n2, FILE from n1, FILE, RECEIVED from n2, RECEIVED, COMPLETE from n1], exactly: true | true
+            5.0 | [PREPARE from n2, PREPARE from n1], exactly: true | true
+            5.0 | [PREPARE_SYNACK, PREPARE]                         | false
+            5.0 | [PREPARE_ACK from n1]                             | false
+            5.0 | [GOSSIP_DIGEST_SYN, GOSSIP_DIGEST_ACK]            | true
+            2.1 | [PREPARE_SYN]                                     | false
+            2.1 | [CREDIT from n2, CHUNK from n1, SESSION_COMPLETED] | true
+            """)
+    void messagesHaveTheNamesByWhichFaultsSelectThem(String profile, String messages, boolean holds) {
+        var run = run(
+                "{ at: 5s, do: rebuild, node: n2, keyspace: shop }",
+                "{ messages: " + messages + ", between: [n1, n2] }",
+                "profile=" + profile,
+                "ring.datacenters.dc1.nodes=2",
+                "keyspaces.shop.replication.replication_factor=2");
+
+        assertThat(run.expectations()).singleElement().matches(result -> result.passed() == holds);
+    }
+
+    @Test
+    void everyVerbCanBeExpected() {
+        var source = source("", "{ messages: " + Verb.names() + ", between: [n1, n2] }");
+
+        var scenario = ScenarioReader.read(source, Path.of("."), List.of(), new Problems());
+
+        assertThat(scenario.expect().getFirst().messageTypes()).isEqualTo(Verb.names());
+    }
+
+    @Test
+    void theAcknowledgementOfCassandra06IsAlsoAReceived() {
+        var run = run(
+                "{ at: 1s, " + SEND + " }",
+                "{ messages: [STREAM_INITIATE, FILE, STREAM_FINISHED, FILE, RECEIVED], exactly: true, between: [n1, n2] }",
+                "profile=0.6");
+
+        assertThat(run.reason()).isEmpty();
+    }
+
+    @Test
+    void noShortcutHidesAnExpectedMessage() {
+        var chunks = Collections.nCopies(1000, "CHUNK");
+
+        var run = run(
+                "{ at: 1s, " + SEND + " }",
+                "{ messages: " + chunks + ", between: [n1, n2] }",
+                "keyspaces.shop.tables.t.data_per_node=2GiB");
+
+        assertThat(run.reason()).isEmpty();
     }
 
     @Test

@@ -3,30 +3,39 @@ package io.ringsim.check.expectation;
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
 import io.ringsim.input.MalformedTextException;
+import io.ringsim.intercept.Verb;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.SentMessage;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.FormKey;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.streaming.SessionMessage;
 import io.ringsim.yaml.Keys;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Expects two nodes to send each other some messages of the stream protocol in a given order, over all their sessions.
+ * Expects two nodes to send each other some messages in a given order.
  *
  * @param isExact whether they send no further message of a listed type; otherwise any may lie between the listed ones
  */
 record MessageOrder(List<Entry> messages, List<NodeId> between, boolean isExact) implements Expectation {
     private static final int SHOWN_MAX = 12;
 
-    private static final Function<String, SessionMessage.Type> TYPES =
-            KeyType.choiceParser("message", List.of(SessionMessage.Type.values()), Enum::name);
+    /** The verbs that a fault can select, and the outcomes of a stream session. */
+    private static final Function<String, String> TYPES = KeyType.choiceParser(
+            "message",
+            Stream.concat(Verb.names().stream(), Stream.of(SessionMessage.Type.SESSION_COMPLETED.name()))
+                    .toList(),
+            Function.identity());
 
     private static final KeyType<List<Entry>> ENTRIES = new KeyType<List<Entry>>(
                     "{ \"type\": \"array\", \"minItems\": 1, \"items\": { \"type\": \"string\" } }",
@@ -47,17 +56,19 @@ record MessageOrder(List<Entry> messages, List<NodeId> between, boolean isExact)
                     FormKey.withDefault("exactly", KeyType.FLAG, false).asField(MessageOrder::isExact)));
 
     /** A type of message, with its sender if that matters: {@code FILE from n1}. */
-    record Entry(SessionMessage.Type type, Optional<String> sender) {
+    record Entry(String type, Optional<String> sender) {
         static Entry parse(String text) {
             var words = text.strip().split("\\s+", -1);
             if (words.length != 1 && (words.length != 3 || !words[1].equals("from"))) {
                 throw new MalformedTextException("'" + text + "' is not a message", "use FILE, or FILE from n1");
             }
-            return new Entry(TYPES.apply(words[0]), words.length == 1 ? Optional.empty() : Optional.of(words[2]));
+            var type = Verb.named(words[0]).map(Verb::name).orElseGet(() -> TYPES.apply(words[0]));
+            return new Entry(type, words.length == 1 ? Optional.empty() : Optional.of(words[2]));
         }
 
-        boolean matches(Entry sent) {
-            return type == sent.type && (sender.isEmpty() || sender.equals(sent.sender));
+        boolean matches(SentMessage sent) {
+            return sent.types().contains(type)
+                    && sender.map(sent.from().value()::equals).orElse(true);
         }
 
         @Override
@@ -75,17 +86,26 @@ record MessageOrder(List<Entry> messages, List<NodeId> between, boolean isExact)
     }
 
     @Override
-    public boolean needsSessionMessages() {
-        return true;
+    public List<String> messageTypes() {
+        return messages.stream().map(Entry::type).toList();
+    }
+
+    @Override
+    public boolean rulesOut(Shortcut shortcut) {
+        var verbs = messageTypes().stream().flatMap(type -> Verb.named(type).stream());
+        return switch (shortcut) {
+            case LARGE_STEPS -> verbs.anyMatch(verb -> verb == Verb.CHUNK || verb == Verb.CREDIT);
+            case SKIP_QUIET_GOSSIP -> verbs.anyMatch(Verb::isMembership);
+            case SKIP_STEADY_UPDATES, SAMPLE_REQUESTS -> false;
+        };
     }
 
     @Override
     public Finding evaluate(Observations run) {
-        var sent = run.sessionMessages().stream()
-                .filter(message -> between.containsAll(List.of(message.node(), message.peer())))
-                .filter(message -> messages.stream().anyMatch(entry -> entry.type() == message.type()))
-                .map(message ->
-                        new Entry(message.type(), Optional.of(message.node().value())))
+        var types = messageTypes();
+        var sent = run.sentMessages().stream()
+                .filter(message -> between.containsAll(List.of(message.from(), message.to())))
+                .filter(message -> !Collections.disjoint(types, message.types()))
                 .toList();
         int matched = 0;
         for (var message : sent) {
@@ -100,7 +120,15 @@ record MessageOrder(List<Entry> messages, List<NodeId> between, boolean isExact)
                 name,
                 isInOrder && (!isExact || sent.size() == matched),
                 /* isOpen= */ isExact || !isInOrder,
-                gap + "they sent " + (sent.isEmpty() ? "none of these types" : join(sent)));
+                gap + "they sent "
+                        + (sent.isEmpty()
+                                ? "none of these types"
+                                : join(sent.stream().map(this::entryOf).toList())));
+    }
+
+    private Entry entryOf(SentMessage message) {
+        var type = message.types().stream().filter(messageTypes()::contains).findFirst();
+        return new Entry(type.orElseThrow(), Optional.of(message.from().value()));
     }
 
     private static String join(List<Entry> entries) {
