@@ -2,6 +2,7 @@ package io.ringsim.storage;
 
 import io.ringsim.data.TableId;
 import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.sstable.Component;
 import io.ringsim.storage.sstable.ContentSink;
 import io.ringsim.storage.sstable.ContentSource;
 import io.ringsim.storage.sstable.SSTableSection;
@@ -9,7 +10,9 @@ import io.ringsim.storage.table.Selection;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +48,21 @@ final class OutgoingFiles {
                     Coverage.of(ranges),
                     /* bytes= */ source.length(),
                     /* stored= */ Math.max(1, Math.round(source.length() * growth)),
-                    sendEntire ? sstable.components().size() : 1,
+                    sendEntire ? streamedCount(sstable.components()) : 1,
                     SizedData.NONE);
             return new Outgoing(file, part, source);
+        }
+
+        /**
+         * Counts the files of an entire SSTable as Cassandra does, which never streams TOC.txt: see {@code
+         * ComponentManifest#STREAM_COMPONENTS}, and {@code SSTable#getStreamingComponents} in 5.0. Where an SSTable has no
+         * CompressionInfo.db, Cassandra's has CRC.db.
+         */
+        private static int streamedCount(Collection<Component> components) {
+            var streamed = EnumSet.copyOf(components);
+            streamed.remove(Component.TOC);
+            streamed.add(Component.COMPRESSION_INFO);
+            return streamed.size();
         }
 
         /** Creates the outgoing file for a live SSTable, whose corruption quarantines its table. */
