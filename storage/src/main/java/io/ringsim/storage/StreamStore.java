@@ -52,6 +52,7 @@ public interface StreamStore {
      * @param snapshot the snapshot to select from, instead of the live tables
      * @param repairPeer the other replica, if the files are for a repair
      * @param tables the {@linkplain TableId#withoutIncarnation names} of the only live tables to select; empty for all
+     * @param keepsLevels whether the SSTables of LCS may keep their levels on the receiver
      */
     record Select(
             String selection,
@@ -59,6 +60,7 @@ public interface StreamStore {
             Optional<Snapshots.Stored> snapshot,
             Optional<NodeId> repairPeer,
             List<TableId> tables,
+            boolean keepsLevels,
             ActorRef<? super SelectOutcome> replyTo)
             implements Command {
         public Select {

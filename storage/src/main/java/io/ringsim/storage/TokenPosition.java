@@ -25,7 +25,8 @@ public final class TokenPosition {
 
     private TokenPosition() {}
 
-    static BigInteger of(Token token) {
+    /** Returns the position of a token, which is 0 for the minimum. */
+    public static BigInteger of(Token token) {
         if (token instanceof LongToken hashed) {
             return BigInteger.valueOf(hashed.value()).add(LONG_TOKEN_OFFSET);
         }
@@ -41,7 +42,7 @@ public final class TokenPosition {
     }
 
     /** Returns the position of a range's right bound, where the minimum token means the end of the ring. */
-    static BigInteger ofRightEnd(Token token) {
+    public static BigInteger ofRightEnd(Token token) {
         if (!token.isMinimum()) {
             return of(token);
         }

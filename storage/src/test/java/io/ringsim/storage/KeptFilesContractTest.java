@@ -87,7 +87,13 @@ class KeptFilesContractTest {
         var selected = world.ask(
                 store,
                 replyTo -> new StreamStore.Select(
-                        "s", inShop(range), Optional.empty(), Optional.empty(), List.of(), replyTo));
+                        "s",
+                        inShop(range),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        /* keepsLevels= */ false,
+                        replyTo));
         return ((StreamStore.Selected) selected).files();
     }
 

@@ -195,6 +195,7 @@ class StorageTest {
                         Optional.empty(),
                         hasPaxosState ? Optional.empty() : Optional.of(new NodeId("n2")),
                         List.of(),
+                        /* keepsLevels= */ false,
                         to));
 
         assertThat(((StreamStore.Selected) selected).files()).hasSize(hasPaxosState ? 1 : 0);
@@ -213,7 +214,13 @@ class StorageTest {
         assertThat(world.ask(
                         store,
                         replyTo -> new StreamStore.Select(
-                                "s", ranges, Optional.empty(), Optional.empty(), List.of(), replyTo)))
+                                "s",
+                                ranges,
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                /* keepsLevels= */ false,
+                                replyTo)))
                 .isEqualTo(new StreamStore.IoFailed(
                         FailureCause.NOT_A_REPLICA,
                         "the node has not joined the ring yet, and does not have its data"));

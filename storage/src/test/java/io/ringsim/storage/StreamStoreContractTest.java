@@ -83,8 +83,14 @@ class StreamStoreContractTest {
         var requests = List.of(new KeyspaceRanges("shop", List.of(range)));
         var selected = world.ask(
                 store,
-                replyTo ->
-                        new StreamStore.Select("s", requests, Optional.empty(), Optional.empty(), List.of(), replyTo));
+                replyTo -> new StreamStore.Select(
+                        "s",
+                        requests,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        /* keepsLevels= */ false,
+                        replyTo));
         return ((StreamStore.Selected) selected).files();
     }
 
@@ -355,7 +361,13 @@ class StreamStoreContractTest {
         assertThat(world.ask(
                         store,
                         to -> new StreamStore.Select(
-                                "s", List.of(half), Optional.empty(), Optional.empty(), List.of(), to)))
+                                "s",
+                                List.of(half),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                /* keepsLevels= */ false,
+                                to)))
                 .isInstanceOf(StreamStore.IoFailed.class);
         assertThat(world.ask(store, to -> new Maintenance.Validate(half, to))).isInstanceOf(Maintenance.Failed.class);
         assertThat(select(store, new TokenRange(new LongToken(0), ALL.right()))).isNotEmpty();

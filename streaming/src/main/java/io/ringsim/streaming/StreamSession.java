@@ -671,7 +671,9 @@ final class StreamSession implements Handshake.Session {
         recorder.setSelectingFiles(true);
         var replyTo = context.messageAdapter(StreamStore.SelectOutcome.class, StreamSession::fromSelectOutcome);
         Optional<NodeId> repairPeer = setup.isRepair() ? Optional.of(setup.peer()) : Optional.empty();
-        setup.store().tell(new StreamStore.Select(selectionId, ranges, snapshot, repairPeer, tables, replyTo));
+        boolean keepsLevels = setup.settings().levelKeepingOperations().contains(setup.operation());
+        setup.store()
+                .tell(new StreamStore.Select(selectionId, ranges, snapshot, repairPeer, tables, keepsLevels, replyTo));
     }
 
     private static Command fromSelectOutcome(StreamStore.SelectOutcome outcome) {

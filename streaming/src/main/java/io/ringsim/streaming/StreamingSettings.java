@@ -30,6 +30,8 @@ import org.immutables.value.Value;
  * @param resumesStreams whether receivers keep the files of failed sessions for later ones, and messages are numbered; not a
  *     Cassandra feature, and only for {@link StreamProtocol#V2_1} (default true)
  * @param resumeTimeout the time after a break within which the node starts new sessions, or zero for none (default 2 minutes)
+ * @param levelKeepingOperations the stream operations in which an SSTable of LCS keeps its level: {@code Bootstrap} and
+ *     {@code Rebuild} by default. Only size-only tables have levels
  * @param throughput the outbound rate limits
  * @param streamingConnectionsPerHost the maximum number of sessions per peer in one plan; at least 1 (default 1)
  * @param timeouts the session timeouts
@@ -47,6 +49,7 @@ public record StreamingSettings(
         boolean sendsKeepAlives,
         boolean resumesStreams,
         Duration resumeTimeout,
+        List<String> levelKeepingOperations,
         Throughput throughput,
         int streamingConnectionsPerHost,
         Timeouts timeouts,
@@ -64,6 +67,9 @@ public record StreamingSettings(
     private static final long MEGABITS_200 = 200L * 1024 * 1024 / 8;
 
     private static final long MEBIBYTES_24 = 24L << 20;
+
+    /** Those of Cassandra 2.2 to 4.1 (CASSANDRA-7460): see the constructor of {@code CassandraOutgoingFile}. */
+    private static final List<String> LEVEL_KEEPING_OPERATIONS = List.of("Bootstrap", "Rebuild");
 
     /**
      * Validates the settings.
@@ -219,6 +225,7 @@ public record StreamingSettings(
                 .withSendsKeepAlives(true)
                 .withResumesStreams(true)
                 .withResumeTimeout(Duration.ofMinutes(2))
+                .withLevelKeepingOperations(LEVEL_KEEPING_OPERATIONS)
                 .withThroughput(MEBIBYTES_24, MEBIBYTES_24)
                 .withTimeouts(profile41().timeouts());
     }
@@ -237,6 +244,7 @@ public record StreamingSettings(
                 /* sendsKeepAlives= */ false,
                 /* resumesStreams= */ false,
                 /* resumeTimeout= */ Duration.ZERO,
+                /* levelKeepingOperations= */ List.of(),
                 Throughput.of(MEGABITS_200, MEGABITS_200),
                 /* streamingConnectionsPerHost= */ 1,
                 Timeouts.of(Duration.ofHours(24)),
@@ -259,6 +267,7 @@ public record StreamingSettings(
                 /* sendsKeepAlives= */ false,
                 /* resumesStreams= */ false,
                 /* resumeTimeout= */ Duration.ZERO,
+                /* levelKeepingOperations= */ List.of(),
                 Throughput.of(0, 0),
                 /* streamingConnectionsPerHost= */ 1,
                 Timeouts.of(Duration.ofHours(1)),
@@ -280,6 +289,7 @@ public record StreamingSettings(
                 /* sendsKeepAlives= */ true,
                 /* resumesStreams= */ false,
                 /* resumeTimeout= */ Duration.ZERO,
+                LEVEL_KEEPING_OPERATIONS,
                 new Throughput(MEBIBYTES_24, MEBIBYTES_24, Optional.of(Throughput.of(MEBIBYTES_24, MEBIBYTES_24))),
                 /* streamingConnectionsPerHost= */ 1,
                 Timeouts.of(Duration.ofMinutes(10)),

@@ -24,9 +24,6 @@ import java.util.regex.Pattern;
 
 /** Reads the keys of a {@code cassandra.yaml} from Cassandra 0.7 to 5 that a scenario has too, and lists the others. */
 public final class CassandraYaml {
-    /** Up to version 4.0, Cassandra counted a megabit as 1024 * 1024 bits. */
-    private static final long BYTES_PER_MEGABIT = 1024 * 1024 / 8;
-
     private static final int MAX_NUM_TOKENS = 4_096;
     private static final int MAX_ALLOCATION_FACTOR = 100;
     private static final String HINT_WINDOW = "max_hint_window";
@@ -47,12 +44,13 @@ public final class CassandraYaml {
 
     private static final List<Suffix> SUFFIXES = List.of(
             new Suffix("_in_ms", millis -> millis + "ms"),
+            new Suffix("_in_secs", seconds -> seconds + "s"),
             new Suffix("_in_kb", kib -> Units.count(kib) + "KiB"),
             new Suffix("_in_mb", mib -> Units.count(mib) + "MiB"),
             new Suffix("_mb_per_sec", mib -> Units.count(mib) + "MiB/s"),
             new Suffix(
                     "_megabits_per_sec",
-                    megabits -> Units.formatRate(Units.count(megabits, 0, Integer.MAX_VALUE) * BYTES_PER_MEGABIT)));
+                    megabits -> Units.count(megabits, 0, Integer.MAX_VALUE) + NodeConfig.MEGABITS));
 
     private CassandraYaml() {}
 

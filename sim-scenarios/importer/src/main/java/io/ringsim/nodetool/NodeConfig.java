@@ -1,6 +1,7 @@
 package io.ringsim.nodetool;
 
 import io.ringsim.input.MalformedTextException;
+import io.ringsim.input.Units;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public record NodeConfig(
         List<KeyspaceConfig> keyspaces,
         Topology topology,
         List<String> withoutEffect) {
+    /** The unit of the values of the keys that end with {@code _megabits_per_sec}. */
+    static final String MEGABITS = "Mbit/s";
+
     /** The settings that affect a plan. */
     private static final Pattern AFFECTS_PLAN = Pattern.compile(".*throughput.*|stream_entire_sstables");
 
@@ -63,6 +67,14 @@ public record NodeConfig(
             throw new MalformedTextException("'" + text + "' is out of range", "use a number from 5 to 16");
         }
         return phi;
+    }
+
+    /** Returns one of the {@link #settings} as a version reads it whose megabit has the given size. */
+    public Optional<String> setting(String name, long bytesPerMegabit) {
+        return Optional.ofNullable(settings.get(name))
+                .map(text -> text.matches("\\d+" + MEGABITS)
+                        ? Units.formatRate(Long.parseLong(text.replace(MEGABITS, "")) * bytesPerMegabit)
+                        : text);
     }
 
     /** Returns the largest replication factor, or 0 if the file defines no keyspace. */

@@ -43,7 +43,8 @@ class ConfigTest {
         assertThat(config.numTokens()).hasValue(256);
         assertThat(config.initialTokens()).isEmpty();
         assertThat(config.seeds()).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4");
-        assertThat(config.settings()).containsEntry("stream_throughput_outbound", "25MiB/s");
+        assertThat(config.setting("stream_throughput_outbound", 131_072)).contains("25MiB/s");
+        assertThat(config.setting("stream_throughput_outbound", 125_000)).contains("200Mbit/s");
         assertThat(config.settings()).containsEntry("inter_dc_stream_throughput_outbound", "unlimited");
         assertThat(config.phiConvictThreshold()).hasValue(12);
         assertThat(config.settings()).containsEntry("streaming_socket_timeout", "3600000ms");

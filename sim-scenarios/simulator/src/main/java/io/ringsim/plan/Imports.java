@@ -252,9 +252,9 @@ public final class Imports {
                 .map(mode -> SettingTable.COMMITLOG_SYNC.with(defaults, mode))
                 .orElse(defaults);
         for (var setting : SettingTable.all()) {
-            var text = config.settings().get(setting.name());
+            var text = config.setting(setting.name(), profile.bytesPerMegabit());
             try {
-                tuning = text == null ? tuning : setting.read(text, tuning, profile);
+                tuning = text.isEmpty() ? tuning : setting.read(text.get(), tuning, profile);
             } catch (Setting.NoEffect noEffect) {
                 warnings.accept(noEffect.description(setting.name()) + ".");
             }

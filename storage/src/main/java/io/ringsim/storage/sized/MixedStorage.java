@@ -91,6 +91,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
                                 Optional.empty(),
                                 select.repairPeer(),
                                 select.tables(),
+                                select.keepsLevels(),
                                 replyTo),
                         MixedStorage::mergeSelections);
             case StreamStore.ListKept list ->

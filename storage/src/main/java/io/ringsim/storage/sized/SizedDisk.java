@@ -385,8 +385,13 @@ public final class SizedDisk {
                     continue;
                 }
                 var fileSelector = newFileSelector(table.id(), ranges, select.repairPeer());
+                boolean keepsLevels =
+                        select.keepsLevels() && ring.layout(table.id()).shape().compaction() == Compaction.LEVELED;
                 for (var sstable : table.sstables()) {
-                    fileSelector.apply(sstable).ifPresent(selected::add);
+                    fileSelector.apply(sstable).ifPresent(file -> {
+                        selected.add(file);
+                        ring.setLeveled(file, keepsLevels && sstable.origin() == Origin.COMPACTED);
+                    });
                 }
             }
         }
@@ -455,11 +460,28 @@ public final class SizedDisk {
         commit.requireSelection(sealed);
         incoming.kept().onCommitted(id, commit.incomplete(), now());
         var contents = sealed.stream().map(StreamableFile::data).toList();
-        files.add(id.table(), contents, Origin.STREAMED);
+        if (sealed.stream().anyMatch(ring::isLeveled)) {
+            addToLevels(id.table(), sealed);
+        } else {
+            files.add(id.table(), contents, Origin.STREAMED);
+        }
         publishChange(
                 ring.isUncertain(id.table()) ? journal.recordArrival(id.table(), id.peer(), contents) : Change.NONE);
         observer.onStreamCommitted(id);
         return contents.size();
+    }
+
+    /** Adds the received files of an LCS table. Those that keep their levels need no compaction. */
+    private void addToLevels(TableId table, List<StreamableFile> sealed) {
+        var live = store().table(table).sstables().stream()
+                .filter(sstable -> sstable.origin() == Origin.COMPACTED)
+                .map(SizedSSTable::data)
+                .toList();
+        var levels = new Levels(live, sealed.stream().map(StreamableFile::data).toList());
+        for (var file : sealed) {
+            boolean keepsLevel = ring.isLeveled(file) && levels.hasRoomFor(file.data());
+            files.add(table, List.of(file.data()), keepsLevel ? Origin.COMPACTED : Origin.STREAMED);
+        }
     }
 
     /** Keeps or deletes the files of all streams of a session that are not committed. */

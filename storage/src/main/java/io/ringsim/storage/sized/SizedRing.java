@@ -2,10 +2,13 @@ package io.ringsim.storage.sized;
 
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.storage.FileIdentity;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.TableLayout.Sizes;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,9 @@ public final class SizedRing {
 
     /** For each table, the write time before which its data has expired. New disks start with these. */
     private final SortedMap<TableId, Long> expiries = new TreeMap<>();
+
+    /** The selected files that may keep their levels. The header of a streamed file has no place for that. */
+    private final Set<FileIdentity> leveledFiles = new HashSet<>();
 
     private final DiskForecast forecast = new DiskForecast();
     private Runnable flush = () -> {};
@@ -90,6 +96,19 @@ public final class SizedRing {
      */
     public void setFlush(Runnable task) {
         flush = task;
+    }
+
+    /** Records whether the receiver of a selected file may keep its level. */
+    void setLeveled(StreamableFile file, boolean isLeveled) {
+        if (isLeveled) {
+            leveledFiles.add(file.identity());
+        } else {
+            leveledFiles.remove(file.identity());
+        }
+    }
+
+    boolean isLeveled(StreamableFile file) {
+        return leveledFiles.contains(file.identity());
     }
 
     void flush() {

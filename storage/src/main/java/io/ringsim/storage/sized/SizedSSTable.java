@@ -20,9 +20,9 @@ public record SizedSSTable(TableId table, String name, SizedData data, Origin or
         GROWING,
         /** An aggregate that has stopped growing, and can be compacted and streamed. */
         FLUSHED,
-        /** A file that was received from another node. */
+        /** A file that was received from another node, and has not kept a level. */
         STREAMED,
-        /** The output of a compaction, or initial data. */
+        /** The output of a compaction, initial data, or a received file that has kept its level under LCS. */
         COMPACTED
     }
 

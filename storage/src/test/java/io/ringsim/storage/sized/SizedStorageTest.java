@@ -100,6 +100,7 @@ class SizedStorageTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                /* keepsLevels= */ false,
                 replyTo);
     }
 

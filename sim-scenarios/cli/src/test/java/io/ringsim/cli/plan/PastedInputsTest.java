@@ -74,6 +74,23 @@ class PastedInputsTest {
         assertThat(ran.exitCode()).isEqualTo(exitCode);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2.1, 250MiB/s", "3.11, 2Gbit/s", "4.0, 2Gbit/s", "5.0, 2Gbit/s"})
+    void aMegabitHasTheSizeThatItHasInTheProfile(String profile, String rate) {
+        var yaml = "cluster_name: shop\nstream_throughput_outbound_megabits_per_sec: 2000\n";
+
+        var ran = CommandResult.piped(yaml, "import", "cassandra.yaml", "-", "--profile", profile);
+
+        assertThat(text(ran)).contains(" stream_throughput_outbound: " + rate);
+    }
+
+    @Test
+    void importsTheKeepAlivePeriodUnderItsOldName() {
+        var ran = CommandResult.piped("streaming_keep_alive_period_in_secs: 60\n", "import", "cassandra.yaml", "-");
+
+        assertThat(text(ran)).contains("streaming_keep_alive_period: 1m");
+    }
+
     @Test
     void recognizesAllocatedTokensInSeveralRacksAndDatacenters() {
         String printed = CommandResult.piped("""
@@ -164,7 +181,7 @@ class PastedInputsTest {
                 .doesNotContain("compaction: UCS"); // default_compaction applies only to new tables
         assertThat(importedWith(
                         "```yaml\n$ grep stream cassandra.yaml\nstream_throughput_outbound_megabits_per_sec: 400\n```"))
-                .contains("stream_throughput_outbound: 50MiB/s", "all 11 shares match");
+                .contains("stream_throughput_outbound: 400Mbit/s", "all 11 shares match");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -39,9 +40,6 @@ public enum Profile {
     V4_1("4.1"),
     /** Cassandra 5.0. */
     V5_0("5.0");
-
-    /** 200 Mbit/s in bytes per second. A megabit has 1,000,000 bits since CASSANDRA-17243. */
-    private static final long MEGABITS_200 = 25_000_000;
 
     /** The least time of {@code Gossiper#waitToSettle}: 5 s, and three polls of 1 s. */
     private static final Duration GOSSIP_SETTLE_WAIT = Duration.ofSeconds(8);
@@ -152,11 +150,20 @@ public enum Profile {
         return this == V0_6 ? Partitioner.RANDOM : Partitioner.MURMUR3;
     }
 
+    /**
+     * {@return the bytes in a megabit of a stream throttle} {@code StreamRateLimiter#BYTES_PER_MEGABIT} counts 1024 * 1024
+     * bits in Cassandra 2.1, and 1,000,000 since CASSANDRA-17243 (3.11.12).
+     */
+    public long bytesPerMegabit() {
+        return (isAtLeast(V3_11) ? 1_000_000 : 1024 * 1024) / Byte.SIZE;
+    }
+
     /** {@return the streaming protocol, with its default throttle, retries and timeouts} */
     public StreamingSettings streaming() {
         if (has(Improvement.OWN_STREAM_PROTOCOL)) {
             return StreamingSettings.defaults();
         }
+        long megabits200 = 200 * bytesPerMegabit();
         return switch (this) {
             case V0_6 -> StreamingSettings.profile06();
             case V2_1 -> StreamingSettings.profile21();
@@ -165,13 +172,17 @@ public enum Profile {
                 StreamingSettings.profile21()
                         .withMaxStreamingRetries(0)
                         .withSendsKeepAlives(true)
+                        .withLevelKeepingOperations(
+                                StreamingSettings.profile41().levelKeepingOperations())
                         .withTimeouts(StreamingSettings.profile41().timeouts())
-                        .withThroughput(MEGABITS_200, MEGABITS_200);
+                        .withThroughput(megabits200, megabits200);
             case V4_0 ->
+                StreamingSettings.profile41().withFailsStalledTransfers(false).withThroughput(megabits200, megabits200);
+            case V4_1, RINGSIM -> StreamingSettings.profile41();
+            // StreamOperation#keepSSTableLevel, since CASSANDRA-17969.
+            case V5_0 ->
                 StreamingSettings.profile41()
-                        .withFailsStalledTransfers(false)
-                        .withThroughput(MEGABITS_200, MEGABITS_200);
-            case V4_1, V5_0, RINGSIM -> StreamingSettings.profile41();
+                        .withLevelKeepingOperations(List.of("Bootstrap", "Rebuild", "Unbootstrap", "Relocation"));
         };
     }
 
