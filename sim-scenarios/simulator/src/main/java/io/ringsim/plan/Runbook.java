@@ -694,8 +694,10 @@ public final class Runbook {
      * Cassandra's {@code SetStreamThroughput#execute} reads the rate as megabits.
      */
     public static String raiseCommand(Limit limit, Profile profile) {
-        long mebibytes = Math.max(MIN_RAISED_MIB_PER_SECOND, Math.round(2.0 * limit.bytesPerSecond() / MIB));
-        String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(Byte.SIZE * mebibytes);
+        double bytesPerSecond = Math.max(MIN_RAISED_MIB_PER_SECOND * MIB, 2.0 * limit.bytesPerSecond());
+        long mebibytes = Math.round(bytesPerSecond / MIB);
+        long megabits = Math.round(bytesPerSecond / profile.bytesPerMegabit());
+        String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(megabits);
         return "nodetool "
                 + switch (limit.kind()) {
                     case THROTTLE -> "setstreamthroughput " + rate;

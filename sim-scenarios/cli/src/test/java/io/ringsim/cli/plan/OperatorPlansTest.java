@@ -80,7 +80,7 @@ class OperatorPlansTest {
                 "shrink --free 10GiB" + SIX + " | will fail | Not enough disk space for stream",
                 "shrink --free 80GiB" + SIX + " | depends | but a major compaction may need",
                 "add --free 1GiB,new=1TiB" + SIX + " | depends | in the worst, on a disk of 101 GiB",
-                "add --profile 4.0 --free 1TiB" + SIX + " | will work | nodetool setstreamthroughput 800"
+                "add --profile 4.0 --free 1TiB" + SIX + " | will work | nodetool setstreamthroughput 839"
             })
     void theVerdictComesFirstWithItsCause(String line, String verdict, String cause) {
         var ran = plan(line);
