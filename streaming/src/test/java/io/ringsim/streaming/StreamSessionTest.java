@@ -260,7 +260,7 @@ class StreamSessionTest {
         end.sent.clear();
         end.kit.getAllEffects();
 
-        end.now += Duration.ofMinutes(58).toNanos();
+        end.now += Duration.ofHours(24).minusMinutes(2).toNanos();
         end.kit.run(StreamSession.Tick.INSTANCE);
 
         assertThat(end.sent).isEmpty();
@@ -268,7 +268,7 @@ class StreamSessionTest {
         assertThat(end.kit.expectEffectClass(Effect.Scheduled.class).duration()).hasMinutes(2);
         end.now += Duration.ofMinutes(2).toNanos();
         end.kit.run(StreamSession.Tick.INSTANCE);
-        assertThat(end.outcomes().get(0).event().result().failure()).contains("no message received for 1h");
+        assertThat(end.outcomes().get(0).event().result().failure()).contains("no message received for 1d");
         assertThat(end.recorder.nextTimeout()).isEmpty();
     }
 
@@ -291,7 +291,7 @@ class StreamSessionTest {
         end.now += period.toNanos();
         end.kit.run(StreamSession.Tick.INSTANCE);
 
-        assertThat(end.outcomes().get(0).event().result().failure()).contains("no message received for 1h");
+        assertThat(end.outcomes().get(0).event().result().failure()).contains("no message received for 1d");
     }
 
     @Test

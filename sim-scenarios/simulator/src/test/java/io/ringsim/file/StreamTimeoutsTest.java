@@ -14,6 +14,7 @@ import io.ringsim.verdict.FailedOperation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,7 @@ class StreamTimeoutsTest {
                 .isEqualTo(Units.time(timeout));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"2.1, false", "3.11, false", "4.0, false", "4.1, true"})
     void aStallOfTwelveHoursFailsASessionOnlySince41(String profile, boolean fails) {

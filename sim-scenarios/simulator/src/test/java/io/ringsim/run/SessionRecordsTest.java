@@ -128,7 +128,8 @@ class SessionRecordsTest {
     @ParameterizedTest
     @CsvSource({"0.6", "2.1"})
     void withoutKeepAlivesASilentSessionFailsAfterTheSocketTimeout(String profile) {
-        try (var ring = start(profile)) {
+        try (var ring =
+                builder(profile).set("model.streaming_socket_timeout", "1h").start()) {
             var operation = ring.operate(stream());
             operation.awaitPercent(80);
             ring.inject("loss", "message: CHUNK");
