@@ -14,8 +14,15 @@ import static io.ringsim.agent.TypeNames.TIME_HOOKS;
 import static io.ringsim.agent.TypeNames.UNIT;
 import static io.ringsim.agent.TypeNames.WAIT_HOOKS;
 
+import org.jspecify.annotations.Nullable;
+
 /** The redirection rules for calls that block, lock, or start concurrent work. */
 final class ThreadRules {
+    private static final String FORK_JOIN_WORKER = CONCURRENT + "ForkJoinWorkerThread";
+    private static final String ASYNCHRONOUS_FILE = "java/nio/channels/AsynchronousFileChannel";
+    private static final String CHANNEL_GROUP = "java/nio/channels/AsynchronousChannelGroup";
+    private static final String WATCH_SERVICE = "java/nio/file/WatchService";
+
     private ThreadRules() {}
 
     static void addTo(RedirectedCalls calls) {
@@ -31,14 +38,64 @@ final class ThreadRules {
         addFutures(calls);
         addExecutors(calls);
         addThreads(calls);
+        addStreams(calls);
+        calls.markForInspection(ASYNCHRONOUS_FILE);
+        calls.markForInspection(CHANNEL_GROUP);
+        calls.markForInspection(WATCH_SERVICE);
+    }
+
+    /** Returns the error message for a call that would stall or leave a simulation, or null for any other call. */
+    static @Nullable String unsupportedMessage(String owner, String name, String descriptor) {
+        var alternative = switch (owner) {
+            case CONCURRENT + "TransferQueue", CONCURRENT + "LinkedTransferQueue" ->
+                name.equals("transfer") || name.equals("tryTransfer") ? "put, or a SynchronousQueue" : null;
+            case CONCURRENT + "StructuredTaskScope" ->
+                name.equals("open") ? "Executors.newVirtualThreadPerTaskExecutor" : null;
+            // The first parameter of a bulk operation is its parallelism threshold.
+            case CONCURRENT + "ConcurrentHashMap" -> descriptor.startsWith("(J") ? "a loop or a stream" : null;
+            case "java/util/Arrays" -> {
+                boolean callsApplication = descriptor.contains("Ljava/"); // sorting primitives leaks nothing
+                yield name.startsWith("parallel") && callsApplication ? "sort, setAll or a loop" : null;
+            }
+            case ASYNCHRONOUS_FILE -> name.equals("open") ? "FileChannel" : null;
+            case CHANNEL_GROUP -> name.startsWith("with") ? "SocketChannel" : null;
+            case WATCH_SERVICE ->
+                name.equals("take") || descriptor.contains(UNIT) ? "a timer that lists the directory" : null;
+            default -> null;
+        };
+        return alternative == null
+                ? null
+                : owner.substring(owner.lastIndexOf('/') + 1) + "." + name + " is not simulated: use " + alternative;
+    }
+
+    private static void addStreams(RedirectedCalls calls) {
+        String streams = "java/util/stream/";
+        for (String type : new String[] {"Stream", "IntStream", "LongStream", "DoubleStream"}) {
+            String name = Character.toLowerCase(type.charAt(0)) + type.substring(1);
+            String result = "Z)L" + streams + type + ";";
+            calls.addStatic(THREAD_HOOKS, streams + "StreamSupport", name, "(Ljava/util/function/Supplier;I" + result);
+            if (!type.equals("Stream")) {
+                String spliterator = "(Ljava/util/Spliterator$Of" + type.replace("Stream", ";");
+                calls.addStatic(THREAD_HOOKS, streams + "StreamSupport", name, spliterator + result);
+                calls.addInherited(
+                        THREAD_HOOKS, streams + type, streams + "BaseStream", "parallel()L" + streams + "BaseStream;");
+            }
+        }
+        calls.addStatic(
+                THREAD_HOOKS,
+                streams + "Gatherers",
+                "mapConcurrent",
+                "(ILjava/util/function/Function;)L" + streams + "Gatherer;");
     }
 
     private static void addWaits(RedirectedCalls calls) {
-        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "sleep", "(J)V");
-        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "sleep", "(JI)V");
-        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "sleep", "(Ljava/time/Duration;)V");
-        calls.addStaticAs(TIME_HOOKS, "java/lang/Thread", "yield", "()V", "giveWay");
-        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "onSpinWait", "()V");
+        for (String owner : new String[] {THREAD, FORK_JOIN_WORKER}) {
+            calls.addStatic(TIME_HOOKS, owner, "sleep", "(J)V");
+            calls.addStatic(TIME_HOOKS, owner, "sleep", "(JI)V");
+            calls.addStatic(TIME_HOOKS, owner, "sleep", "(Ljava/time/Duration;)V");
+            calls.addStaticAs(TIME_HOOKS, owner, "yield", "()V", "giveWay");
+            calls.addStatic(TIME_HOOKS, owner, "onSpinWait", "()V");
+        }
         calls.addVirtual(WAIT_HOOKS, "java/util/concurrent/TimeUnit", "sleep", "(J)V");
         calls.addVirtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "()V");
         calls.addVirtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "(J" + UNIT + ")Z");
@@ -83,6 +140,7 @@ final class ThreadRules {
             "LinkedBlockingDeque",
             "ArrayBlockingQueue",
             "PriorityBlockingQueue",
+            "DelayQueue",
             "TransferQueue",
             "LinkedTransferQueue"
         }) {
@@ -184,6 +242,7 @@ final class ThreadRules {
         calls.addVirtual(FUTURE_HOOKS, COMPLETABLE_FUTURE, "orTimeout", "(J" + UNIT + ")" + future);
         calls.addVirtual(
                 FUTURE_HOOKS, COMPLETABLE_FUTURE, "completeOnTimeout", "(Ljava/lang/Object;J" + UNIT + ")" + future);
+        calls.addVirtual(FUTURE_HOOKS, COMPLETABLE_FUTURE, "defaultExecutor", "()" + EXECUTOR);
         String globalDescriptor = "()Lscala/concurrent/ExecutionContextExecutor;";
         calls.addStatic(FUTURE_HOOKS, "scala/concurrent/ExecutionContext", "global", globalDescriptor);
         calls.addInherited(
@@ -220,6 +279,16 @@ final class ThreadRules {
         }) {
             addExecutorFactory(method, "ScheduledExecutorService", calls);
         }
+        for (String type : new String[] {"ExecutorService", "ScheduledExecutorService", "AbstractExecutorService"}) {
+            for (String timeout : new String[] {"", "J" + UNIT}) {
+                String parameters = "(Ljava/util/Collection;" + timeout + ")";
+                String service = CONCURRENT + "ExecutorService";
+                calls.addInherited(
+                        THREAD_HOOKS, CONCURRENT + type, service, "invokeAll" + parameters + "Ljava/util/List;");
+                calls.addInherited(
+                        THREAD_HOOKS, CONCURRENT + type, service, "invokeAny" + parameters + "Ljava/lang/Object;");
+            }
+        }
     }
 
     private static void addExecutorFactory(String method, String type, RedirectedCalls calls) {
@@ -237,9 +306,11 @@ final class ThreadRules {
             "join(Ljava/time/Duration;)Z",
             "isInterrupted()Z",
             "isAlive()Z",
+            "isVirtual()Z",
             "interrupt()V"
         }) {
             calls.addInherited(THREAD_HOOKS, THREAD, THREAD, method);
+            calls.addInherited(THREAD_HOOKS, FORK_JOIN_WORKER, THREAD, method);
         }
         calls.addStatic(THREAD_HOOKS, THREAD, "currentThread", "()L" + THREAD + ";");
         calls.addVirtual(THREAD_HOOKS, CONCURRENT + "TimeUnit", "timedJoin", "(L" + THREAD + ";J)V");
@@ -248,6 +319,7 @@ final class ThreadRules {
         String runnableToThread = "(Ljava/lang/Runnable;)L" + THREAD + ";";
         String factory = "()Ljava/util/concurrent/ThreadFactory;";
         calls.addStatic(THREAD_HOOKS, THREAD, "startVirtualThread", runnableToThread);
+        calls.addStatic(THREAD_HOOKS, FORK_JOIN_WORKER, "startVirtualThread", runnableToThread);
         for (String builder : new String[] {"$Builder", "$Builder$OfVirtual", "$Builder$OfPlatform"}) {
             for (String method :
                     new String[] {"start" + runnableToThread, "unstarted" + runnableToThread, "factory" + factory}) {
@@ -278,6 +350,10 @@ final class ThreadRules {
                 "writeLockInterruptibly()J",
                 "tryReadLock(J" + UNIT + ")J",
                 "tryWriteLock(J" + UNIT + ")J");
+        String queued = CONCURRENT + "locks/AbstractQueued";
+        calls.addVirtuals(THREAD_HOOKS, queued + "Synchronizer", "tryAcquireNanos(IJ)Z", "tryAcquireSharedNanos(IJ)Z");
+        calls.addVirtuals(
+                THREAD_HOOKS, queued + "LongSynchronizer", "tryAcquireNanos(JJ)Z", "tryAcquireSharedNanos(JJ)Z");
     }
 
     private static void addForkJoin(RedirectedCalls calls) {
@@ -288,7 +364,13 @@ final class ThreadRules {
         String task = "L" + CONCURRENT + "ForkJoinTask;";
         for (String type : new String[] {"ForkJoinTask", "RecursiveTask", "RecursiveAction", "CountedCompleter"}) {
             for (String method : new String[] {
-                "fork()" + task, "join()Ljava/lang/Object;", "quietlyJoin()V", "invoke()Ljava/lang/Object;"
+                "fork()" + task,
+                "join()Ljava/lang/Object;",
+                "quietlyJoin()V",
+                "invoke()Ljava/lang/Object;",
+                "quietlyInvoke()V",
+                "quietlyJoin(J" + UNIT + ")Z",
+                "quietlyJoinUninterruptibly(J" + UNIT + ")Z"
             }) {
                 calls.addInherited(FORK_JOIN_HOOKS, CONCURRENT + type, CONCURRENT + "ForkJoinTask", method);
             }
@@ -297,6 +379,9 @@ final class ThreadRules {
             }) {
                 calls.addStatic(FORK_JOIN_HOOKS, CONCURRENT + type, "invokeAll", descriptor);
             }
+            calls.addStatic(FORK_JOIN_HOOKS, CONCURRENT + type, "helpQuiesce", "()V");
+            calls.addStatic(FORK_JOIN_HOOKS, CONCURRENT + type, "getPool", "()L" + pool + ";");
+            calls.addStatic(FORK_JOIN_HOOKS, CONCURRENT + type, "inForkJoinPool", "()Z");
         }
     }
 }

@@ -298,6 +298,7 @@ final class SimulatedThread {
     void onTaskEnded() {
         unwindAttempts = 0;
         hasTimedOutBefore = false;
+        Thread.interrupted(); // clears any interrupt that was aimed at the finished task
     }
 
     // ---- called on other threads while this thread is suspended

@@ -1,13 +1,15 @@
 package io.ringsim.runtime;
 
 import java.util.IdentityHashMap;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the threads that application code starts. The {@code Thread} object is never really started: a simulation
- * thread takes its name and executes its {@code run} method as a task.
+ * Simulates the threads that application code and pools start. The {@code Thread} object is never really started: a
+ * simulation thread takes on its {@link ThreadContext} and executes its {@code run} method as a task.
  */
 @RealWorld("handles the JDK's Thread objects without starting them")
 @API(status = API.Status.INTERNAL)
@@ -31,17 +33,25 @@ public final class StartedThreads {
     }
 
     public void start(Thread thread) {
-        var work = new Work();
-        if (workByThread.putIfAbsent(thread, work) != null) {
-            throw new IllegalThreadStateException("thread \"" + thread.getName() + "\" was already started");
-        }
-        world.threads.execute(() -> run(thread, work));
+        register(thread);
+        world.threads.execute(() -> run(thread, thread, /* hasEnded= */ () -> true));
     }
 
-    private void run(Thread thread, Work work) {
+    /** Makes a thread alive without scheduling it. */
+    public void register(Thread thread) {
+        if (workByThread.putIfAbsent(thread, new Work()) != null) {
+            throw new IllegalThreadStateException("thread \"" + thread.getName() + "\" was already started");
+        }
+    }
+
+    /**
+     * Runs the body on the calling thread, which meanwhile stands in for a registered thread.
+     *
+     * @param hasEnded tells afterwards whether the thread has ended. A pool's thread runs again for its next task.
+     */
+    public void run(Thread thread, Runnable body, BooleanSupplier hasEnded) {
+        var work = Objects.requireNonNull(workByThread.get(thread));
         var worker = Thread.currentThread();
-        var workerName = worker.getName();
-        worker.setName(thread.getName());
         work.worker = worker;
         threadsByWorker.put(worker, thread);
         if (work.hasPermit) {
@@ -50,20 +60,54 @@ public final class StartedThreads {
         if (work.isInterrupted) {
             worker.interrupt();
         }
+        work.hasPermit = false;
+        work.isInterrupted = false;
+        var workerContext = ThreadContext.of(worker);
+        ThreadContext.of(thread).applyTo(worker);
         try {
-            ((Runnable) thread).run();
+            world.runOnTaskThread(() -> runAndHandleException(thread, body));
+        } finally {
+            work.worker = null;
+            threadsByWorker.remove(worker);
+            work.hasEnded = hasEnded.getAsBoolean();
+            ThreadContext.of(thread).withLocalsOf(work.hasEnded ? null : worker).applyTo(thread);
+            workerContext.applyTo(worker);
+        }
+    }
+
+    private static void runAndHandleException(Thread thread, Runnable body) {
+        try {
+            body.run();
         } catch (Exception uncaught) {
             var handler = thread.getUncaughtExceptionHandler();
             if (handler == null || handler instanceof ThreadGroup) {
                 throw uncaught;
             }
             handler.uncaughtException(thread, uncaught);
-        } finally {
-            worker.setName(workerName);
-            work.worker = null;
-            threadsByWorker.remove(worker);
-            work.hasEnded = true;
         }
+    }
+
+    /** Ends a pool's thread, unless it is running. */
+    public void endIfIdle(Thread thread) {
+        var work = Objects.requireNonNull(workByThread.get(thread));
+        work.hasEnded = work.worker == null;
+    }
+
+    /** Runs a task without thread-local values, as the JDK's common pool may, and discards the values that it sets. */
+    public void runIsolated(Runnable task) {
+        var worker = Thread.currentThread();
+        var workerContext = ThreadContext.of(worker);
+        workerContext.withLocalsOf(null).applyTo(worker);
+        try {
+            world.runOnTaskThread(task);
+        } finally {
+            workerContext.applyTo(worker);
+        }
+    }
+
+    /** Gives a thread the thread-local values, name and context class loader of another one. */
+    public static void copyContext(Thread from, Thread to) {
+        ThreadContext.of(from).applyTo(to);
     }
 
     public boolean contains(Thread thread) {

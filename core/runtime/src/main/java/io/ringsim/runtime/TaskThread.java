@@ -52,7 +52,6 @@ public final class TaskThread extends Thread {
                 }
                 task = null;
                 simulatedThread.onTaskEnded();
-                interrupted(); // clears any interrupt that was aimed at the finished task
                 world.threads.onTaskEnded(this, thrown);
             }
         });

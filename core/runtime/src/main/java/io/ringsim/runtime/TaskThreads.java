@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public final class TaskThreads {
     private final List<SimulatedThread> blockedThreads = new ArrayList<>(); // in the order in which they blocked
     private final Set<Thread> permits = new LinkedHashSet<>();
     private @Nullable SimulatedThread submitter; // suspended while a nested task runs
+    private @Nullable SimulatedThread successor; // the parked thread that continues a nested task
     private volatile boolean closed;
 
     TaskThreads(World world, Thread driver) {
@@ -50,7 +52,7 @@ public final class TaskThreads {
         return Thread.currentThread() instanceof TaskThread taskThread ? taskThread.simulatedThread() : driver;
     }
 
-    /** Schedules a task in the calling process. */
+    /** Schedules a task in the calling process. It starts without thread-local values. */
     public void execute(Runnable task) {
         world.submit(turnOf(world.process(), task));
     }
@@ -60,7 +62,7 @@ public final class TaskThreads {
         return new Turn() {
             @Override
             public void execute() {
-                run(task);
+                run(() -> world.startedThreads.runIsolated(task));
             }
 
             @Override
@@ -86,6 +88,27 @@ public final class TaskThreads {
             handOverTo(assignToThread(task).simulatedThread());
         } else {
             task.run(); // a nested task already has its own thread
+        }
+    }
+
+    /** Like {@link #run}, for the next task of a thread that has {@linkplain #park parked}. */
+    public void resume(TaskThread parked) {
+        if (submitter == null) {
+            handOverTo(parked.simulatedThread());
+        } else {
+            successor = parked.simulatedThread();
+        }
+    }
+
+    /** Ends the calling thread's turn, but keeps its stack until it is {@linkplain #resume resumed}. */
+    public void park() {
+        var self = current();
+        if (!closed) {
+            self.onTaskEnded();
+            self.switchTo(submitter == null ? loopThread : submitter);
+        }
+        if (closed) {
+            throw new SimulatedThread.Unwind();
         }
     }
 
@@ -137,7 +160,9 @@ public final class TaskThreads {
             world.pendingErrors.throwLater(failure);
         }
         idleThreads.push(thread);
-        thread.simulatedThread().switchTo(submitter == null ? loopThread : submitter);
+        var next = Objects.requireNonNullElse(successor, submitter == null ? loopThread : submitter);
+        successor = null;
+        thread.simulatedThread().switchTo(next);
     }
 
     /**

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.concurrent.CountedCompleter;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hooks that the Java agent calls in place of the static and final methods of the fork-join framework. In a simulation,
@@ -47,7 +50,7 @@ public final class ForkJoinHooks {
             return task.fork();
         }
         unstartedTasks(world).add(task);
-        world.threads().execute(() -> runIfUnstarted(world, task));
+        WorldExecutor.fork(world, () -> runIfUnstarted(world, task));
         return task;
     }
 
@@ -75,7 +78,9 @@ public final class ForkJoinHooks {
     }
 
     public static <T> T join(ForkJoinTask<T> task) {
-        quietlyJoin(task);
+        if (World.current() != null) {
+            quietlyJoin(task);
+        }
         return task.join();
     }
 
@@ -87,6 +92,49 @@ public final class ForkJoinHooks {
             runIfUnstarted(world, task);
             WaitHooks.join(world, task, "ForkJoinTask.join");
         }
+    }
+
+    public static boolean quietlyJoin(ForkJoinTask<?> task, long timeout, TimeUnit unit) throws InterruptedException {
+        var world = World.current();
+        return world == null
+                ? task.quietlyJoin(timeout, unit)
+                : WaitHooks.awaitTasks(world, task::isDone, unit.toNanos(timeout), "ForkJoinTask.quietlyJoin");
+    }
+
+    public static boolean quietlyJoinUninterruptibly(ForkJoinTask<?> task, long timeout, TimeUnit unit) {
+        var world = World.current();
+        if (world == null) {
+            return task.quietlyJoinUninterruptibly(timeout, unit);
+        }
+        WorldExecutor.beginJoin();
+        try {
+            return world.await(task::isDone, unit.toNanos(timeout), "ForkJoinTask.quietlyJoinUninterruptibly");
+        } finally {
+            WorldExecutor.endJoin();
+        }
+    }
+
+    public static void quietlyInvoke(ForkJoinTask<?> task) {
+        if (World.current() == null) {
+            task.quietlyInvoke();
+        } else {
+            run(task);
+            quietlyJoin(task);
+        }
+    }
+
+    public static void helpQuiesce() {
+        ThreadHooks.unsupported("ForkJoinTask.helpQuiesce is not simulated: join the tasks");
+        ForkJoinTask.helpQuiesce();
+    }
+
+    public static @Nullable ForkJoinPool getPool() {
+        var pool = ThreadHooks.currentThread() instanceof ForkJoinWorkerThread worker ? worker.getPool() : null;
+        return ForkJoinPool.commonPool().equals(pool) ? commonPool() : pool;
+    }
+
+    public static boolean inForkJoinPool() {
+        return getPool() != null;
     }
 
     public static <T> T invoke(ForkJoinTask<T> task) {
@@ -108,7 +156,11 @@ public final class ForkJoinHooks {
     }
 
     public static void invokeAll(ForkJoinTask<?>[] tasks) {
-        invokeAll(List.of(tasks));
+        if (World.current() == null) {
+            ForkJoinTask.invokeAll(tasks);
+        } else {
+            invokeAll(List.of(tasks));
+        }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // fork returns its argument

@@ -23,8 +23,9 @@ import scala.concurrent.ExecutionContextExecutor;
 @API(status = API.Status.INTERNAL)
 public final class FutureHooks {
     private static final Executor COMMON_POOL = new CompletableFuture<Object>().defaultExecutor();
-    private static final DelegatingExecutor STAGE_EXECUTOR =
-            new DelegatingExecutor(COMMON_POOL, (world, stage) -> world.submit(stage::run));
+    private static final DelegatingExecutor STAGE_EXECUTOR = new DelegatingExecutor(
+            COMMON_POOL,
+            (world, stage) -> world.submit(() -> world.startedThreads().runIsolated(stage)));
     private static final DelegatingExecutor TASK_EXECUTOR =
             new DelegatingExecutor(COMMON_POOL, (world, task) -> world.threads().execute(task));
     private static final DelegatingExecutor GLOBAL_CONTEXT = new DelegatingExecutor(
@@ -44,6 +45,11 @@ public final class FutureHooks {
     public static Executor executorOf(@Nullable Object stage) {
         var executor = stage instanceof CompletableFuture<?> future ? future.defaultExecutor() : null;
         return executor == null || executor.equals(COMMON_POOL) ? STAGE_EXECUTOR : executor;
+    }
+
+    public static Executor defaultExecutor(CompletableFuture<?> future) {
+        var executor = future.defaultExecutor();
+        return executor.equals(COMMON_POOL) ? ForkJoinHooks.commonPool() : executor;
     }
 
     public static ExecutionContextExecutor global() {

@@ -33,9 +33,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * <em>active</em>: runnable, running or blocked. At most as many tasks are active as the pool has threads. The
  * simulation's scheduling policy chooses only among the active tasks, so a single-threaded pool keeps submission order.
  *
- * <p>An exception from a task passed to {@code execute} ends the run. An exception from a submitted task is stored in
+ * <p>An exception from a task passed to {@code execute} ends the run, unless its thread has an uncaught exception
+ * handler. An exception from a submitted task is stored in
  * its future. A task belongs to the simulated process that submitted it rather than to the one that created the pool,
  * because all processes share a pool in a static field.
  */
@@ -58,6 +59,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
 
     private final World world;
     private final PoolPolicy policy;
+    private final PoolWorkers workers;
     private final Set<ActiveTask> activeTasks = new LinkedHashSet<>();
     /** The processes that submitted each queued task, oldest first. One task may be queued several times. */
     private final IdentityHashMap<Runnable, Queue<VirtualProcess>> submittersByTask = new IdentityHashMap<>();
@@ -81,6 +83,19 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         }
 
         BlockingQueue<Runnable> queue();
+
+        /** Returns an unstarted thread from the pool's factory, or null if the factory refuses. */
+        @Nullable
+        Thread newThread(Runnable worker);
+
+        /** Returns how long a thread may be idle before it is retired. */
+        default long keepAliveNanos(int poolSize) {
+            return NO_TIMEOUT;
+        }
+
+        default boolean isThreadPerTask() {
+            return false;
+        }
 
         /** Returns whether the real pool is shut down. */
         boolean isShutdown();
@@ -106,17 +121,33 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         }
     }
 
-    /** The policy of a pool with a fixed size, an unbounded queue and no callbacks. */
-    record FixedPolicy(int corePoolSize, boolean isShutdown, boolean compensates, BlockingQueue<Runnable> queue)
+    /** The policy of a pool with a fixed size, an unbounded queue and no callbacks. Without a size limit, each task gets a new thread. */
+    record FixedPolicy(
+            int corePoolSize,
+            boolean isShutdown,
+            boolean compensates,
+            ThreadFactory factory,
+            BlockingQueue<Runnable> queue)
             implements PoolPolicy {
-        FixedPolicy(int corePoolSize, boolean isShutdown, boolean compensates) {
-            this(corePoolSize, isShutdown, compensates, new LinkedBlockingQueue<>());
+        FixedPolicy(int corePoolSize, boolean isShutdown, boolean compensates, ThreadFactory factory) {
+            this(corePoolSize, isShutdown, compensates, factory, new LinkedBlockingQueue<>());
+        }
+
+        @Override
+        public @Nullable Thread newThread(Runnable worker) {
+            return factory.newThread(worker);
+        }
+
+        @Override
+        public boolean isThreadPerTask() {
+            return corePoolSize == Integer.MAX_VALUE;
         }
     }
 
     WorldExecutor(World world, PoolPolicy policy) {
         this.world = world;
         this.policy = policy;
+        this.workers = new PoolWorkers(world, policy);
         this.isShutdown = policy.isShutdown();
         this.hasReportedTermination = isShutdown;
     }
@@ -124,6 +155,30 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     @Override
     public void onWorldClosed() {
         queue().clear(); // the pool's real threads must not find these tasks later
+    }
+
+    /** Implements {@code prestartCoreThread}. */
+    boolean prestart() {
+        return !isShutdown && workers.prestart();
+    }
+
+    /** Implements {@code prestartAllCoreThreads}. */
+    int prestartAll() {
+        int count = 0;
+        while (prestart()) {
+            count++;
+        }
+        return count;
+    }
+
+    /** Schedules a forked task in the fork-join pool that runs the calling task, or else as in the common pool. */
+    static void fork(World world, Runnable task) {
+        var executor = CURRENT_EXECUTOR.get();
+        if (executor != null && executor.policy.compensates()) {
+            executor.dispatch(task, world.process(), /* isNew= */ true); // also after a shutdown
+        } else {
+            world.threads().execute(task);
+        }
     }
 
     World world() {
@@ -136,7 +191,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         if (isShutdown) {
             policy.reject(task);
         } else {
-            dispatch(task, world.process(), world::submit);
+            dispatch(task, world.process(), /* isNew= */ true);
         }
     }
 
@@ -152,10 +207,9 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     /**
      * Starts, queues or rejects a task, by the rules of {@code ThreadPoolExecutor#execute}.
      *
-     * @param start hands the task to the event loop if the task gets a thread: {@link World#submit}, which may run the
-     *     task at once, or {@link World#enqueue}, which does not
+     * @param isNew whether the task is being submitted, and may therefore run at once, or is a delayed task that is due
      */
-    private void dispatch(Runnable task, VirtualProcess process, Consumer<Turn> start) {
+    private void dispatch(Runnable task, VirtualProcess process, boolean isNew) {
         if (!hasIdleThread()) {
             releaseThreadsOfCrashedProcesses();
         }
@@ -163,15 +217,23 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             submittersByTask.computeIfAbsent(task, any -> new ArrayDeque<>(1)).add(process);
             startQueuedTasks(); // a custom queue may have blocked until the threads were idle
         } else if (hasIdleThread() || activeCount() < policy.maximumPoolSize()) {
-            start.accept(activate(task, process));
+            var turn = activate(task, process, workers.take(isNew));
+            if (isNew) {
+                world.submit(turn);
+            } else {
+                world.enqueue(turn);
+            }
         } else {
             policy.reject(task);
         }
     }
 
     private void releaseThreadsOfCrashedProcesses() {
-        boolean hasReleasedThreads = activeTasks.removeIf(activeTask -> activeTask.process.hasCrashed());
-        if (hasReleasedThreads) {
+        var crashedTasks = activeTasks.stream()
+                .filter(activeTask -> activeTask.process.hasCrashed())
+                .toList();
+        crashedTasks.forEach(activeTask -> activeTask.freeThread(/* isReusable= */ false));
+        if (!crashedTasks.isEmpty()) {
             startQueuedTasks();
         }
     }
@@ -197,13 +259,13 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             if (processes != null && processes.isEmpty()) {
                 submittersByTask.remove(next);
             }
-            world.enqueue(activate(next, process));
+            world.enqueue(activate(next, process, workers.take(/* isNewTask= */ false)));
         }
     }
 
     /** Counts a task as occupying a thread, and returns the turn that the caller must hand to the event loop. */
-    private Turn activate(Runnable task, VirtualProcess process) {
-        var turn = new ActiveTask(task, process);
+    private Turn activate(Runnable task, VirtualProcess process, PoolWorkers.Worker worker) {
+        var turn = new ActiveTask(task, process, worker);
         activeTasks.add(turn);
         largestPoolSize = Math.max(largestPoolSize, activeCount());
         return turn;
@@ -275,9 +337,11 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     private final class ActiveTask implements Turn {
         private final Runnable task;
         private final VirtualProcess process;
-        private @Nullable Thread thread;
+        private final PoolWorkers.Worker worker;
+        private boolean hasStarted;
 
-        private ActiveTask(Runnable task, VirtualProcess process) {
+        private ActiveTask(Runnable task, VirtualProcess process, PoolWorkers.Worker worker) {
+            this.worker = worker;
             this.task = task;
             this.process = process;
         }
@@ -300,14 +364,15 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         @Override
         public void execute() {
             if (process.hasCrashed()) {
-                end();
+                end(/* isThreadReusable= */ false);
             } else if (activeTasks.contains(this)) {
-                world.threads().run(this::run);
+                hasStarted = true;
+                worker.run(this::run);
             }
         }
 
         private void run() {
-            thread = Thread.currentThread();
+            boolean hasReturned = false;
             CURRENT_EXECUTOR.set(WorldExecutor.this);
             try {
                 policy.beforeTask(task);
@@ -318,20 +383,30 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
                     throw thrown;
                 }
                 policy.afterTask(task, /* thrown= */ null);
+                hasReturned = true;
             } finally {
                 CURRENT_EXECUTOR.remove();
                 completedTaskCount++;
-                end();
+                end(/* isThreadReusable= */ hasReturned);
             }
         }
 
         /** Frees this task's thread for the next queued task. */
-        private void end() {
-            boolean wasActive = activeTasks.remove(this);
+        private void end(boolean isThreadReusable) {
+            boolean wasActive = freeThread(isThreadReusable);
             if (wasActive && activeCount() < Math.max(1, policy.maximumPoolSize())) {
                 maybeStartNextTask();
             }
             maybeReportTermination();
+        }
+
+        /** Returns false if the thread was freed before. */
+        private boolean freeThread(boolean isReusable) {
+            boolean wasActive = activeTasks.remove(this);
+            if (wasActive) {
+                worker.release(isReusable);
+            }
+            return wasActive;
         }
     }
 
@@ -371,8 +446,9 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             // A static initializer runs once per JVM, so later seeds would not have this task. No seed runs it.
             return decorated;
         } else if (timing.delay <= 0) {
-            dispatch(decorated, task.process, world::submit);
+            dispatch(decorated, task.process, /* isNew= */ true);
         } else {
+            workers.prestart();
             task.startTimer();
         }
         return decorated;
@@ -395,11 +471,11 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         isStopped = true;
         var unstartedTasks = new ArrayList<Runnable>();
         for (var activeTask : List.copyOf(activeTasks)) {
-            if (activeTask.thread == null) {
+            if (!activeTask.hasStarted) {
                 unstartedTasks.add(activeTask.task);
-                activeTasks.remove(activeTask);
+                activeTask.freeThread(/* isReusable= */ false);
             } else {
-                activeTask.thread.interrupt();
+                activeTask.worker.interrupt();
             }
         }
         unstartedTasks.addAll(waitingTasks());
@@ -411,6 +487,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     private void maybeReportTermination() {
         if (!hasReportedTermination && isTerminated()) {
             hasReportedTermination = true;
+            workers.retireIdleWorkers();
             policy.onTerminated();
         }
     }
@@ -533,7 +610,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         private void onDue() {
             for (var task : List.copyOf(delayedTasks.headSet(this, /* inclusive= */ true))) {
                 task.cancelTimer();
-                dispatch(task.decorated, task.process, world::enqueue);
+                dispatch(task.decorated, task.process, /* isNew= */ false);
             }
         }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -16,11 +17,12 @@ final class WorldExecutorService implements ExecutorService {
     private final ExecutorService real;
     private final PoolBinding binding;
 
-    WorldExecutorService(ExecutorService real, int threads) {
+    WorldExecutorService(ExecutorService real, int threads, ThreadFactory factory) {
         this.real = real;
         this.binding = new PoolBinding(
                 getClass(),
-                isOwner -> new WorldExecutor.FixedPolicy(threads, real.isShutdown(), /* compensates= */ false));
+                isOwner ->
+                        new WorldExecutor.FixedPolicy(threads, real.isShutdown(), /* compensates= */ false, factory));
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -15,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,15 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     /** Creates the stand-in for the common pool. In a simulation, its number of threads is unlimited. */
     private WorldForkJoinPool(boolean isCommon) {
-        super(getCommonPoolParallelism());
+        super(/* parallelism= */ 1);
         this.isCommon = isCommon;
-        this.binding = PoolBinding.shared(() ->
-                new WorldExecutor.FixedPolicy(Integer.MAX_VALUE, /* isShutdown= */ false, /* compensates= */ false));
+        var factory = Thread.ofPlatform()
+                .name("ForkJoinPool.commonPool-worker")
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .factory();
+        this.binding = PoolBinding.shared(() -> new WorldExecutor.FixedPolicy(
+                Integer.MAX_VALUE, /* isShutdown= */ false, /* compensates= */ false, factory));
     }
 
     public WorldForkJoinPool() {
@@ -75,10 +80,19 @@ public class WorldForkJoinPool extends ForkJoinPool {
         this.binding = bind(parallelism);
     }
 
+    /** Returns the executor of the common pool in the calling thread's simulation, or null outside a simulation. */
+    static @Nullable WorldExecutor commonExecutor() {
+        return COMMON.binding.simulatedExecutor();
+    }
+
     private PoolBinding bind(int parallelism) {
         return new PoolBinding(
                 getClass(),
-                isOwner -> new WorldExecutor.FixedPolicy(parallelism, super.isShutdown(), /* compensates= */ true));
+                isOwner -> new WorldExecutor.FixedPolicy(
+                        parallelism,
+                        super.isShutdown(),
+                        /* compensates= */ true,
+                        worker -> getFactory().newThread(this)));
     }
 
     @Override
@@ -86,14 +100,10 @@ public class WorldForkJoinPool extends ForkJoinPool {
         var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             simulated.execute(task);
-        } else if (!isCommon) {
-            super.execute(task);
-        } else if (task instanceof CompletableFuture.AsynchronousCompletionTask) {
-            // This ends in CompletableFuture's default executor, which is not the common pool if that pool has only
-            // one thread.
-            FutureHooks.executor().execute(task);
-        } else {
+        } else if (isCommon) {
             commonPool().execute(task);
+        } else {
+            super.execute(task);
         }
     }
 
@@ -165,6 +175,10 @@ public class WorldForkJoinPool extends ForkJoinPool {
         if (simulated == null) {
             return isCommon ? commonPool().invokeAll(tasks) : super.invokeAll(tasks);
         }
+        return startAndJoin(simulated, tasks);
+    }
+
+    private static <T> List<Future<T>> startAndJoin(WorldExecutor simulated, Collection<? extends Callable<T>> tasks) {
         var startedTasks = new ArrayList<ForkJoinTask<T>>();
         for (var task : tasks) {
             startedTasks.add(start(simulated, ForkJoinTask.adapt(task)));
@@ -200,6 +214,70 @@ public class WorldForkJoinPool extends ForkJoinPool {
             return simulated.invokeAny(this, tasks, unit.toNanos(timeout));
         }
         return isCommon ? commonPool().invokeAny(tasks, timeout, unit) : super.invokeAny(tasks, timeout, unit);
+    }
+
+    @Override
+    public <T> ForkJoinTask<T> lazySubmit(ForkJoinTask<T> task) {
+        if (binding.simulatedExecutor() != null) {
+            return submit(task);
+        }
+        return isCommon ? commonPool().lazySubmit(task) : super.lazySubmit(task);
+    }
+
+    @Override
+    public <T> ForkJoinTask<T> externalSubmit(ForkJoinTask<T> task) {
+        if (binding.simulatedExecutor() != null) {
+            return submit(task);
+        }
+        return isCommon ? commonPool().externalSubmit(task) : super.externalSubmit(task);
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAllUninterruptibly(Collection<? extends Callable<T>> tasks) {
+        var simulated = binding.simulatedExecutor();
+        if (simulated != null) {
+            return startAndJoin(simulated, tasks);
+        }
+        return isCommon ? commonPool().invokeAllUninterruptibly(tasks) : super.invokeAllUninterruptibly(tasks);
+    }
+
+    @Override
+    public <V> ForkJoinTask<V> submitWithTimeout(
+            Callable<V> task, long timeout, TimeUnit unit, Consumer<? super ForkJoinTask<V>> onTimeout) {
+        ThreadHooks.unsupported("ForkJoinPool.submitWithTimeout is not simulated: use submit and schedule");
+        return isCommon
+                ? commonPool().submitWithTimeout(task, timeout, unit, onTimeout)
+                : super.submitWithTimeout(task, timeout, unit, onTimeout);
+    }
+
+    @Override
+    public int setParallelism(int size) {
+        ThreadHooks.unsupported(
+                "ForkJoinPool.setParallelism is not simulated: pass the parallelism to the constructor");
+        return isCommon ? commonPool().setParallelism(size) : super.setParallelism(size);
+    }
+
+    @Override
+    public ForkJoinWorkerThreadFactory getFactory() {
+        return isCommon ? commonPool().getFactory() : super.getFactory();
+    }
+
+    @Override
+    public int getPoolSize() {
+        if (binding.simulatedExecutor() != null) {
+            return getActiveThreadCount();
+        }
+        return isCommon ? commonPool().getPoolSize() : super.getPoolSize();
+    }
+
+    @Override
+    public long getStealCount() {
+        return isCommon ? commonPool().getStealCount() : super.getStealCount();
+    }
+
+    @Override
+    public String toString() {
+        return isCommon ? commonPool().toString() : super.toString();
     }
 
     @Override

@@ -48,21 +48,14 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
         super(core, factory, rejectionHandler);
     }
 
-    /** Takes the sizes, the rejection handler and the callbacks from the enclosing pool. */
-    private final class Policy implements WorldExecutor.PoolPolicy {
+    /** Takes the callbacks from the enclosing pool. */
+    private final class Policy extends ThreadPoolPolicy {
         /** Whether this policy's simulation owns the pool. Only the owner shuts the real pool down. */
         private final boolean isOwner;
 
-        private final BlockingQueue<Runnable> queue;
-
         private Policy(boolean isOwner) {
+            super(WorldScheduledPool.this, new LinkedBlockingQueue<>());
             this.isOwner = isOwner;
-            this.queue = new LinkedBlockingQueue<>();
-        }
-
-        @Override
-        public int corePoolSize() {
-            return getCorePoolSize();
         }
 
         @Override
@@ -73,23 +66,13 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
         }
 
         @Override
-        public BlockingQueue<Runnable> queue() {
-            return queue;
-        }
-
-        @Override
         public boolean isShutdown() {
             return WorldScheduledPool.super.isShutdown();
         }
 
         @Override
-        public void reject(Runnable task) {
-            getRejectedExecutionHandler().rejectedExecution(task, WorldScheduledPool.this);
-        }
-
-        @Override
         public void beforeTask(Runnable task) {
-            beforeExecute(Thread.currentThread(), task);
+            beforeExecute(ThreadHooks.currentThread(), task);
         }
 
         @Override
@@ -285,11 +268,13 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public boolean prestartCoreThread() {
-        return binding.simulatedExecutor() == null && super.prestartCoreThread();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.prestartCoreThread() : simulated.prestart();
     }
 
     @Override
     public int prestartAllCoreThreads() {
-        return binding.simulatedExecutor() == null ? super.prestartAllCoreThreads() : 0;
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.prestartAllCoreThreads() : simulated.prestartAll();
     }
 }

@@ -68,24 +68,17 @@ public class WorldThreadPool extends ThreadPoolExecutor {
         super(core, maximum, keepAlive, unit, queue, factory, rejectionHandler);
     }
 
-    /** Takes the sizes, the rejection handler and the callbacks from the enclosing pool. */
-    private final class Policy implements WorldExecutor.PoolPolicy {
+    /** Takes the callbacks from the enclosing pool. */
+    private final class Policy extends ThreadPoolPolicy {
         /**
          * Whether this policy's simulation owns the pool. Only the owner uses the real queue and shuts the real pool
          * down.
          */
         private final boolean isOwner;
 
-        private final BlockingQueue<Runnable> queue;
-
         private Policy(boolean isOwner) {
+            super(WorldThreadPool.this, isOwner ? WorldThreadPool.super.getQueue() : newSimilarQueue());
             this.isOwner = isOwner;
-            this.queue = isOwner ? WorldThreadPool.super.getQueue() : newSimilarQueue();
-        }
-
-        @Override
-        public int corePoolSize() {
-            return getCorePoolSize();
         }
 
         @Override
@@ -94,23 +87,13 @@ public class WorldThreadPool extends ThreadPoolExecutor {
         }
 
         @Override
-        public BlockingQueue<Runnable> queue() {
-            return queue;
-        }
-
-        @Override
         public boolean isShutdown() {
             return WorldThreadPool.super.isShutdown();
         }
 
         @Override
-        public void reject(Runnable task) {
-            getRejectedExecutionHandler().rejectedExecution(task, WorldThreadPool.this);
-        }
-
-        @Override
         public void beforeTask(Runnable task) {
-            beforeExecute(Thread.currentThread(), task);
+            beforeExecute(ThreadHooks.currentThread(), task);
         }
 
         @Override
@@ -312,11 +295,13 @@ public class WorldThreadPool extends ThreadPoolExecutor {
 
     @Override
     public boolean prestartCoreThread() {
-        return binding.simulatedExecutor() == null && super.prestartCoreThread();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.prestartCoreThread() : simulated.prestart();
     }
 
     @Override
     public int prestartAllCoreThreads() {
-        return binding.simulatedExecutor() == null ? super.prestartAllCoreThreads() : 0;
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.prestartAllCoreThreads() : simulated.prestartAll();
     }
 }

@@ -5,11 +5,13 @@ import io.ringsim.runtime.StaticWork;
 import io.ringsim.runtime.World;
 import io.ringsim.runtime.hooks.WorldExecutor.Timing;
 import java.util.Date;
+import java.util.Objects;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -22,39 +24,42 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings({"JavaUtilDate", "this-escape"})
 @API(status = API.Status.INTERNAL)
 public class WorldTimer extends Timer {
+    private static final AtomicLong COUNTER = new AtomicLong();
+
     /** Whether the thread of the superclass runs, which is the case if the timer was created outside a simulation. */
     private final boolean hasRealThread = World.current() == null;
 
     private volatile boolean isCancelled;
-    private final PoolBinding binding = new PoolBinding(
-            getClass(), isOwner -> new WorldExecutor.FixedPolicy(1, isCancelled, /* compensates= */ false));
+    private final PoolBinding binding;
     private @Nullable Timer fallbackTimer; // guarded by this
 
     public WorldTimer() {
-        super();
-        stopThreadIfSimulated();
+        this(/* isDaemon= */ false);
     }
 
     public WorldTimer(boolean isDaemon) {
-        super(isDaemon);
-        stopThreadIfSimulated();
+        this("Timer-" + nextNumber(), isDaemon);
     }
 
     public WorldTimer(String name) {
-        super(name);
-        stopThreadIfSimulated();
+        this(name, /* isDaemon= */ false);
     }
 
     public WorldTimer(String name, boolean isDaemon) {
         super(name, isDaemon);
-        stopThreadIfSimulated();
+        var factory = Thread.ofPlatform().name(name).daemon(isDaemon).factory();
+        binding = new PoolBinding(
+                getClass(),
+                isOwner -> new WorldExecutor.FixedPolicy(1, isCancelled, /* compensates= */ false, factory));
+        if (!hasRealThread) {
+            super.cancel(); // stops the real thread, so that no seed leaves a thread behind
+            Objects.requireNonNull(binding.simulatedExecutor()).prestart();
+        }
     }
 
-    /** Stops the real thread that the superclass constructor has started, so that no seed leaves a thread behind. */
-    private void stopThreadIfSimulated() {
-        if (!hasRealThread) {
-            super.cancel();
-        }
+    private static long nextNumber() {
+        var world = World.current();
+        return world == null ? COUNTER.getAndIncrement() : world.incrementCounter(COUNTER) - 1;
     }
 
     /** Returns the real timer for a timer that was created in a simulation and is now used outside. */
