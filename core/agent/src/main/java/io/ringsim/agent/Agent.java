@@ -26,6 +26,7 @@ public final class Agent {
 
     private static void install(String arguments, Instrumentation instrumentation, boolean instrumentsLoadedClasses) {
         if (System.getProperty(PRESENT) == null) {
+            ThreadFields.init(instrumentation);
             var scope = RewrittenClasses.parse(arguments);
             var observing = new ObservingTransformer(scope);
             var callSites = new CallSiteTransformer(scope);

@@ -144,7 +144,7 @@ final class CallSiteTransformer implements ClassFileTransformer {
         return (name.equals("<init>") && Rules.replacement(owner) != null)
                 || Rules.isForbidden(owner, name)
                 || Rules.mapHook(reader.getClassName(), owner, name, descriptor) != null
-                || Rules.unsupportedMessage(owner, name, descriptor) != null
+                || ThreadRules.unsupportedMessage(owner, name, descriptor) != null
                 || Rules.isReflectiveCall(owner, name)
                 || hierarchy.findHook(owner, name, descriptor) != null
                 || Rules.needsExecutor(owner, name, descriptor);

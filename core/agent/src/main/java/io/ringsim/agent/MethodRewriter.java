@@ -75,7 +75,7 @@ final class MethodRewriter extends MethodVisitor {
         if (Rules.isForbidden(type, name)) {
             emitRejection(type + "." + name);
         }
-        var unsupportedMessage = Rules.unsupportedMessage(type, name, descriptor);
+        var unsupportedMessage = ThreadRules.unsupportedMessage(type, name, descriptor);
         if (unsupportedMessage != null) {
             classRewriter.markChanged();
             super.visitLdcInsn(unsupportedMessage);
@@ -307,7 +307,7 @@ final class MethodRewriter extends MethodVisitor {
             return new Handle(Opcodes.H_INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
         }
         boolean isChecked =
-                Rules.isForbidden(type, name) || Rules.unsupportedMessage(type, name, handle.getDesc()) != null;
+                Rules.isForbidden(type, name) || ThreadRules.unsupportedMessage(type, name, handle.getDesc()) != null;
         boolean isAdapted = target != null || Rules.needsExecutor(type, name, handle.getDesc());
         return isChecked || isAdapted ? classRewriter.addBridge(handle) : handle;
     }

@@ -157,27 +157,6 @@ public final class Rules {
         return owner.equals(REFLECTED_METHOD) && name.equals("invoke");
     }
 
-    /** Returns the error message for a call that would stall or leave a simulation, or null for any other call. */
-    static @Nullable String unsupportedMessage(String owner, String name, String descriptor) {
-        if (!owner.startsWith(TypeNames.CONCURRENT)) {
-            return null;
-        }
-        var call = owner.substring(TypeNames.CONCURRENT.length()) + "." + name;
-        return switch (call) {
-            case "TransferQueue.transfer",
-                    "TransferQueue.tryTransfer",
-                    "LinkedTransferQueue.transfer",
-                    "LinkedTransferQueue.tryTransfer" -> call + " is not simulated: use put, or a SynchronousQueue";
-            case "ForkJoinPool.lazySubmit",
-                    "ForkJoinPool.externalSubmit",
-                    "ForkJoinPool.submitWithTimeout",
-                    "ForkJoinPool.invokeAllUninterruptibly" -> call + " is not simulated: use submit or invokeAll";
-            case "StructuredTaskScope.open" ->
-                call + " is not simulated: use Executors.newVirtualThreadPerTaskExecutor";
-            default -> null;
-        };
-    }
-
     /** Returns the hook for an increment of one of Akka's JVM-wide name counters, or null for any other call. */
     static @Nullable Target counterHook(String className, String owner, String name, String descriptor) {
         if (!hasGlobalCounter(className) || !owner.startsWith("java/util/concurrent/atomic/Atomic")) {
