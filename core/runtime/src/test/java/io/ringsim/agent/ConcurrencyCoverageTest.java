@@ -42,7 +42,7 @@ class ConcurrencyCoverageTest {
             // These neither wait nor start a thread.
             "Atomic.*Acquire",
             ".*\\.(isParallel|hasWaiters|hasWaitingConsumer|getWait.*|getDelay|.*ForkJoinTaskTag|[gs]etKeepAliveTime)",
-            "Collections.disjoint|Collectors.(joining|groupingByConcurrent|toConcurrentMap)|TimeUnit.convert",
+            "DelayQueue.offer|Collections.disjoint|Collectors.(joining|groupingByConcurrent|toConcurrentMap)|TimeUnit.convert",
             "(Reentrant)?ReadWriteLock.(read|write)Lock|Semaphore.tryAcquire\\((int)?\\)|TimerTask.scheduledExecutionTime",
             "ForkJoinPool.getAsyncMode|ForkJoinWorkerThread.getPool|SubmissionPublisher.getExecutor",
             ".*ThreadPoolExecutor.(setThreadFactory|[gs]etExecuteExistingDelayedTasksAfterShutdownPolicy)",
