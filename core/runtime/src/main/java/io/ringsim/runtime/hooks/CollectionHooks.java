@@ -244,15 +244,21 @@ public final class CollectionHooks {
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
             Function<? super T, ? extends K> key, Function<? super T, ? extends V> value) {
-        return toUnmodifiableMap(key, value, (first, other) -> {
-            throw new IllegalStateException("duplicate key with the values " + first + " and " + other);
-        });
+        return inInsertionOrder(Collectors.toMap(Objects.requireNonNull(key), Objects.requireNonNull(value)));
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
             Function<? super T, ? extends K> key, Function<? super T, ? extends V> value, BinaryOperator<V> merge) {
-        return Collectors.collectingAndThen(
-                Collectors.toMap(key, value, merge, LinkedHashMap<K, V>::new), CollectionHooks::copyOfMap);
+        return inInsertionOrder(Collectors.toMap(
+                Objects.requireNonNull(key), Objects.requireNonNull(value), Objects.requireNonNull(merge)));
+    }
+
+    /** Replaces the container of a {@code toMap} collector, and keeps its handling of duplicates and null values. */
+    @SuppressWarnings("unchecked") // toMap has no finisher, so its container is its result
+    private static <T, K, V> Collector<T, ?, Map<K, V>> inInsertionOrder(Collector<T, ?, Map<K, V>> toMap) {
+        var collector = (Collector<T, Map<K, V>, ?>) toMap;
+        return Collector.of(
+                LinkedHashMap::new, collector.accumulator(), collector.combiner(), CollectionHooks::copyOfMap);
     }
 
     private static Set<?> setOf(Object... elements) {

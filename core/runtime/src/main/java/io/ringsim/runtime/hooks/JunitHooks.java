@@ -3,6 +3,7 @@ package io.ringsim.runtime.hooks;
 import io.ringsim.runtime.DurationText;
 import io.ringsim.runtime.World;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public final class JunitHooks {
     }
 
     public static void assertTimeoutPreemptively(Duration timeout, Executable body, String message) throws Throwable {
-        assertTimeoutPreemptively(timeout, body, () -> message);
+        assertTimeoutPreemptively(timeout, body, () -> Objects.requireNonNullElse(message, ""));
     }
 
     public static void assertTimeoutPreemptively(Duration timeout, Executable body, Supplier<String> message)
@@ -43,7 +44,7 @@ public final class JunitHooks {
 
     public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> body, String message)
             throws Throwable {
-        return assertTimeoutPreemptively(timeout, body, () -> message);
+        return assertTimeoutPreemptively(timeout, body, () -> Objects.requireNonNullElse(message, ""));
     }
 
     public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> body, Supplier<String> message)

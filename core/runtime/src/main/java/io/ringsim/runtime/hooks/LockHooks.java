@@ -80,7 +80,7 @@ public final class LockHooks {
     }
 
     public static boolean hasWaiters(ReentrantLock lock, Condition condition) {
-        return getWaitQueueLength(lock, condition) > 0;
+        return WorldCondition.countWaiters(condition, real -> lock.hasWaiters(real) ? 1 : 0) > 0;
     }
 
     public static int getWaitQueueLength(ReentrantLock lock, Condition condition) {
@@ -88,7 +88,7 @@ public final class LockHooks {
     }
 
     public static boolean hasWaiters(ReentrantReadWriteLock lock, Condition condition) {
-        return getWaitQueueLength(lock, condition) > 0;
+        return WorldCondition.countWaiters(condition, real -> lock.hasWaiters(real) ? 1 : 0) > 0;
     }
 
     public static int getWaitQueueLength(ReentrantReadWriteLock lock, Condition condition) {
@@ -110,7 +110,11 @@ public final class LockHooks {
     // ---- semaphores
 
     public static void acquire(Semaphore semaphore) throws InterruptedException {
-        acquire(semaphore, 1);
+        if (World.current() == null) {
+            semaphore.acquire();
+        } else {
+            acquire(semaphore, 1);
+        }
     }
 
     public static void acquire(Semaphore semaphore, int permits) throws InterruptedException {
@@ -123,7 +127,11 @@ public final class LockHooks {
     }
 
     public static void acquireUninterruptibly(Semaphore semaphore) {
-        acquireUninterruptibly(semaphore, 1);
+        if (World.current() == null) {
+            semaphore.acquireUninterruptibly();
+        } else {
+            acquireUninterruptibly(semaphore, 1);
+        }
     }
 
     public static void acquireUninterruptibly(Semaphore semaphore, int permits) {
@@ -138,7 +146,7 @@ public final class LockHooks {
     }
 
     public static boolean tryAcquire(Semaphore semaphore, long timeout, TimeUnit unit) throws InterruptedException {
-        return tryAcquire(semaphore, 1, timeout, unit);
+        return World.current() == null ? semaphore.tryAcquire(timeout, unit) : tryAcquire(semaphore, 1, timeout, unit);
     }
 
     public static boolean tryAcquire(Semaphore semaphore, int permits, long timeout, TimeUnit unit)
@@ -162,7 +170,11 @@ public final class LockHooks {
     // ---- parking
 
     public static void park() {
-        park(null);
+        if (World.current() == null) {
+            LockSupport.park();
+        } else {
+            park(/* blocker= */ null);
+        }
     }
 
     public static void park(@Nullable Object blocker) {
@@ -175,7 +187,11 @@ public final class LockHooks {
     }
 
     public static void parkNanos(long nanos) {
-        parkNanos(null, nanos);
+        if (World.current() == null) {
+            LockSupport.parkNanos(nanos);
+        } else {
+            parkNanos(/* blocker= */ null, nanos);
+        }
     }
 
     public static void parkNanos(@Nullable Object blocker, long nanos) {
@@ -188,7 +204,11 @@ public final class LockHooks {
     }
 
     public static void parkUntil(long millis) {
-        parkUntil(null, millis);
+        if (World.current() == null) {
+            LockSupport.parkUntil(millis);
+        } else {
+            parkUntil(/* blocker= */ null, millis);
+        }
     }
 
     public static void parkUntil(@Nullable Object blocker, long millis) {

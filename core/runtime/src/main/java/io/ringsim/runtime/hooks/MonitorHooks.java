@@ -49,7 +49,9 @@ public final class MonitorHooks {
     }
 
     public static void timedWait(TimeUnit unit, Object monitor, long timeout) throws InterruptedException {
-        if (timeout > 0) {
+        if (World.current() == null) {
+            unit.timedWait(monitor, timeout);
+        } else if (timeout > 0) {
             wait(monitor, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % TimeHooks.NANOS_PER_MILLI));
         }
     }

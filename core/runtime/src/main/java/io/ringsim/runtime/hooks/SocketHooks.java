@@ -63,8 +63,9 @@ public final class SocketHooks {
 
     /** Rejects URLs that have a host. File and jar URLs are allowed. */
     private static void refuseRemote(URL url) {
-        if (!url.getHost().isEmpty()) {
-            refuse("java.net.URL to " + url.getHost());
+        var host = url.getHost();
+        if (host != null && !host.isEmpty()) {
+            refuse("java.net.URL to " + host);
         }
     }
 

@@ -41,7 +41,11 @@ public final class WaitHooks {
     private WaitHooks() {}
 
     public static void sleep(TimeUnit unit, long timeout) throws InterruptedException {
-        TimeHooks.sleep(java.time.Duration.ofNanos(Math.max(0, unit.toNanos(timeout))));
+        if (World.current() == null) {
+            unit.sleep(timeout);
+        } else {
+            TimeHooks.sleep(java.time.Duration.ofNanos(Math.max(0, unit.toNanos(timeout))));
+        }
     }
 
     public static void await(CountDownLatch latch) throws InterruptedException {
@@ -221,6 +225,28 @@ public final class WaitHooks {
                 world, () -> queue.offer(element), () -> queue.remainingCapacity() > 0, nanos, operation);
     }
 
+    public static @Nullable Object takeFirst(BlockingDeque<?> deque) throws InterruptedException {
+        return World.current() == null ? deque.takeFirst() : take(deque);
+    }
+
+    public static @Nullable Object pollFirst(BlockingDeque<?> deque, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return World.current() == null ? deque.pollFirst(timeout, unit) : poll(deque, timeout, unit);
+    }
+
+    public static <T> void putLast(BlockingDeque<T> deque, T element) throws InterruptedException {
+        if (World.current() == null) {
+            deque.putLast(element);
+        } else {
+            put(deque, element);
+        }
+    }
+
+    public static <T> boolean offerLast(BlockingDeque<T> deque, T element, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return World.current() == null ? deque.offerLast(element, timeout, unit) : offer(deque, element, timeout, unit);
+    }
+
     public static @Nullable Object takeLast(BlockingDeque<?> deque) throws InterruptedException {
         var world = World.current();
         return world == null
@@ -272,7 +298,7 @@ public final class WaitHooks {
     }
 
     public static @Nullable Reference<?> remove(ReferenceQueue<?> queue) throws InterruptedException {
-        return remove(queue, /* millis= */ 0);
+        return World.current() == null ? queue.remove() : remove(queue, /* millis= */ 0);
     }
 
     /** Never delivers a reference in a simulation, because garbage collection is nondeterministic. */

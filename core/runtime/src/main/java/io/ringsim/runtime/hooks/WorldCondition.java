@@ -4,6 +4,7 @@ import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
 
 import io.ringsim.runtime.WaitSet;
 import io.ringsim.runtime.World;
+import java.io.Serializable;
 import java.util.Date;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -17,7 +18,9 @@ import java.util.function.ToIntFunction;
  * signalled. The simulation is looked up for each call, because applications keep conditions in static fields.
  */
 @SuppressWarnings({"JavaUtilDate", "WaitNotInLoop"}) // awaitUntil takes a Date; the caller has the loop
-final class WorldCondition implements Condition {
+final class WorldCondition implements Condition, Serializable {
+    private static final long serialVersionUID = 1L;
+
     private final Lock lock;
     private final Condition real;
 
