@@ -163,16 +163,12 @@ final class ThreadRules {
         }
 
         String deque = CONCURRENT + "BlockingDeque";
-        calls.addInherited(WAIT_HOOKS, owner, deque, "takeLast" + takeDescriptor);
-        calls.addInherited(WAIT_HOOKS, owner, deque, "pollLast" + pollDescriptor);
-        calls.addInherited(WAIT_HOOKS, owner, deque, "putFirst" + putDescriptor);
-        calls.addInherited(WAIT_HOOKS, owner, deque, "offerFirst" + offerDescriptor);
-
-        // These methods of a deque are equivalent to those of a queue, and share their hooks.
-        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "putLast" + putDescriptor, "put");
-        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "offerLast" + offerDescriptor, "offer");
-        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "pollFirst" + pollDescriptor, "poll");
-        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "takeFirst" + takeDescriptor, "take");
+        for (String end : new String[] {"First", "Last"}) {
+            calls.addInherited(WAIT_HOOKS, owner, deque, "take" + end + takeDescriptor);
+            calls.addInherited(WAIT_HOOKS, owner, deque, "poll" + end + pollDescriptor);
+            calls.addInherited(WAIT_HOOKS, owner, deque, "put" + end + putDescriptor);
+            calls.addInherited(WAIT_HOOKS, owner, deque, "offer" + end + offerDescriptor);
+        }
     }
 
     private static void addLocks(RedirectedCalls calls) {
