@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,10 +69,23 @@ final class CallSites {
         return method;
     }
 
+    /** Returns the names of the calls in the agent's table, whatever their hooks do to them. */
+    static List<String> table() throws ReflectiveOperationException {
+        var calls = read(Rules.class, "CALLS", /* object= */ null);
+        var targets = (Map<?, ?>) read(calls.getClass(), "targets", calls);
+        return targets.keySet().stream().map(String::valueOf).toList();
+    }
+
+    private static Object read(Class<?> type, String name, Object object) throws ReflectiveOperationException {
+        var field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(object);
+    }
+
     /** Returns the calls that the agent redirects: those of its table, and those that its other rules select. */
     List<Call> redirected() throws Exception {
         var owners = new TreeSet<String>();
-        Rules.all().keySet().forEach(call -> owners.add(call.substring(0, call.indexOf('.'))));
+        table().forEach(call -> owners.add(call.substring(0, call.indexOf('.'))));
         var mayRedirect = agentMethod("Rules", "mayRedirect", String.class);
         for (var name : jdkClasses()) {
             boolean mayWriteFiles = name.matches("java/(io|nio/file|nio/channels)/\\w*(File|Print)\\w*");

@@ -2,7 +2,6 @@ package io.ringsim.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.agent.Rules;
 import io.ringsim.outside.CallSites.Call;
 import io.ringsim.outside.Samples.Sample;
 import java.nio.file.Path;
@@ -42,15 +41,15 @@ class OutsideSimulationTest {
             "java/net/InetAddress.getLocalHost.*", // may query a name server
             ".*\\[held\\] then .*awaitUninterruptibly.*", // no other thread knows the condition
             ".*ExecutionContext\\w*.reportFailure.*", // prints a stack trace
-            ".*commonPool.* then .*(setParallelism|cancelDelayedTasksOnShutdown).*")); // changes the JVM's pool
+            ".* then the common pool's .*(setParallelism|cancelDelayedTasksOnShutdown).*")); // changes the JVM's pool
 
     /** The differences that are intended. */
     private static final Pattern INTENDED = Pattern.compile(String.join(
             "|",
-            // The overload with an executor is called, which only an override or a mock can tell.
-            ".*/Complet\\w+\\.\\w+Async\\(\\S* with \\[mock.*",
-            // The stand-in for the common pool is another object.
-            ".*commonPool.* then \\S*hashCode.*",
+            // The overload with an executor or a clock is called, which only an override or a mock can tell.
+            "\\S*(/Complet\\w+\\.\\w+Async|Chronology.dateNow)\\(\\S* with \\[mock.*",
+            // The stand-in for the common pool is another object, with its own statistics.
+            ".* then the common pool's \\S*\\.(hashCode|toString|getStealCount|getDelayedTaskCount)\\(.*",
             // Scala's singleton objects are never null.
             "scala/\\S*\\$\\.\\S* with \\[null.*",
             // The ordered sets and maps are copied again.
@@ -93,7 +92,7 @@ class OutsideSimulationTest {
             return null;
         });
 
-        assertThat(calls.stream().map(Call::name)).containsAll(Rules.all().keySet());
+        assertThat(calls.stream().map(Call::name)).containsAll(CallSites.table());
         assertThat(differences)
                 .withFailMessage(() -> String.join("\n", differences))
                 .isEmpty();
@@ -232,9 +231,9 @@ class OutsideSimulationTest {
             return;
         }
         // Instances of one class that take different paths through a stand-in are compared separately.
-        Object variant = switch (plain) {
-            case SecureRandom random -> random.getAlgorithm();
-            case ForkJoinPool pool -> pool.equals(ForkJoinPool.commonPool());
+        var variant = switch (plain) {
+            case SecureRandom random -> random.getAlgorithm() + "'s ";
+            case ForkJoinPool pool when pool.equals(ForkJoinPool.commonPool()) -> "the common pool's ";
             default -> "";
         };
         if (!comparedClasses.add(List.of(plain.getClass(), rewritten.getClass(), variant))) {
@@ -245,7 +244,7 @@ class OutsideSimulationTest {
         var type = isVisible ? plain.getClass() : call.plain().getReturnType();
         var receiver = new Sample("the result", trial -> trial.invoke(call, trial.create(arguments)));
         for (var method : callSites.instanceMethodsOf(type)) {
-            compare(call.name() + " with " + arguments + " then " + method.name(), method, receiver);
+            compare(call.name() + " with " + arguments + " then " + variant + method.name(), method, receiver);
         }
     }
 }

@@ -8,9 +8,12 @@ import java.io.FileDescriptor;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Writer;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
@@ -18,14 +21,17 @@ import java.net.Proxy;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.URL;
+import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.CopyOption;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.WatchService;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -38,6 +44,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.chrono.Chronology;
+import java.time.chrono.IsoChronology;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -56,6 +64,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.SplittableRandom;
 import java.util.TimeZone;
 import java.util.TimerTask;
@@ -88,6 +97,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -182,7 +193,7 @@ final class Samples {
         return samples;
     }
 
-    /** Returns the samples for a port, a host, a command or a file name, or nothing for any other parameter. */
+    /** Returns the samples for a port, a host, a costly size, a command or a file name, or else nothing. */
     private static Optional<List<Sample>> restricted(Call call, int index, Class<?> type) {
         var owner = call.owner().getName();
         if (owner.matches("javax?\\.net\\..*")) {
@@ -190,6 +201,10 @@ final class Samples {
                 return Optional.of(constants(-1, Integer.MAX_VALUE, Integer.MIN_VALUE));
             }
             return type == String.class ? Optional.of(constants("127.0.0.1", "", "[::1")) : Optional.empty();
+        }
+        boolean growsWithArgument = call.owner() == BigInteger.class || call.owner() == AsynchronousChannelGroup.class;
+        if (growsWithArgument && type == int.class) {
+            return Optional.of(constants(2, 0, -1, Integer.MIN_VALUE));
         }
         if (call.owner() == Runtime.class && (type == String.class || type == String[].class)) {
             return Optional.of(constants(type == String.class ? new Object[] {""} : new Object[] {new String[0]}));
@@ -205,7 +220,8 @@ final class Samples {
         if (byType.containsKey(type)) {
             return byType.get(type);
         }
-        if (type.getName().matches(ONLY_MOCKED)) {
+        boolean isFunction = type.getPackageName().equals("java.util.function") || type == Comparator.class;
+        if (!type.isArray() && (isFunction || type.getName().matches(ONLY_MOCKED))) {
             return List.of(mock(type));
         }
         if (type.isEnum()) {
@@ -297,6 +313,11 @@ final class Samples {
         addAll(Duration.class, Duration.ofSeconds(Long.MAX_VALUE), Duration.ofSeconds(Long.MIN_VALUE));
         addAll(ZoneId.class, ZoneId.of("Asia/Tokyo"), ZoneOffset.UTC, ZoneOffset.MIN);
         addAll(Clock.class, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        addAll(Chronology.class, IsoChronology.INSTANCE);
+        Chronology.getAvailableChronologies().stream()
+                .sorted()
+                .forEach(chronology -> addAll(chronology.getClass(), chronology));
+        add(RuntimeMXBean.class, "this JVM", _ -> ManagementFactory.getRuntimeMXBean());
         addAll(Instant.class, Instant.EPOCH, Instant.MAX, Instant.MIN);
         addAll(Locale.class, Locale.ROOT);
         add(TimeZone.class, "UTC", _ -> TimeZone.getTimeZone(ZoneOffset.UTC));
@@ -311,6 +332,7 @@ final class Samples {
         addFunction(Callable.class, Samples::fail);
         addFunction(Supplier.class, () -> "supplied");
         addFunction(Supplier.class, Samples::fail);
+        addFunction(Supplier.class, Spliterators::emptyIntSpliterator);
         addFunction(Function.class, value -> value);
         addFunction(Function.class, _ -> fail());
         addFunction(BiFunction.class, (first, _) -> first);
@@ -350,6 +372,9 @@ final class Samples {
         add(Map.class, "Map.of", trial -> trial.isRewritten ? CollectionHooks.map("a", "b") : Map.of("a", "b"));
         addAll(Map.Entry.class, Map.entry("a", "b"));
         add(Spliterator.class, "[a]", _ -> List.of("a").spliterator());
+        add(Spliterator.OfInt.class, "[1]", _ -> IntStream.of(1).spliterator());
+        add(Spliterator.OfLong.class, "[1]", _ -> LongStream.of(1).spliterator());
+        add(Spliterator.OfDouble.class, "[1]", _ -> DoubleStream.of(1).spliterator());
         add(Stream.class, "[a]", _ -> Stream.of("a"));
         add(IntStream.class, "[1]", _ -> IntStream.of(1));
         add(LongStream.class, "[1]", _ -> LongStream.of(1));
@@ -385,6 +410,8 @@ final class Samples {
                 Condition.class,
                 "of the lock",
                 trial -> trial.isRewritten ? LockHooks.newCondition(trial.lock) : trial.lock.newCondition());
+        add(AbstractQueuedSynchronizer.class, "open for 1", _ -> new Gate());
+        add(AbstractQueuedLongSynchronizer.class, "open for 1", _ -> new LongGate());
         add(CountDownLatch.class, "open", _ -> new CountDownLatch(0));
         add(CountDownLatch.class, "closed", _ -> new CountDownLatch(1));
         add(Semaphore.class, "one permit", trial -> semaphore(trial, 1));
@@ -510,11 +537,36 @@ final class Samples {
                 URL.class,
                 "without a host",
                 trial -> new URL("file", null, trial.newPath().toString()));
+        add(WatchService.class, "new", _ -> FileSystems.getDefault().newWatchService());
         add(ProcessBuilder.class, "no command", _ -> new ProcessBuilder());
         addAll(InetAddress.class, InetAddress.getLoopbackAddress());
         addAll(SocketAddress.class, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         addAll(ProtocolFamily.class, StandardProtocolFamily.INET);
         addAll(Proxy.class, Proxy.NO_PROXY);
+    }
+
+    private static final class Gate extends AbstractQueuedSynchronizer {
+        @Override
+        protected boolean tryAcquire(int key) {
+            return key == 1;
+        }
+
+        @Override
+        protected int tryAcquireShared(int key) {
+            return key == 1 ? 0 : -1;
+        }
+    }
+
+    private static final class LongGate extends AbstractQueuedLongSynchronizer {
+        @Override
+        protected boolean tryAcquire(long key) {
+            return key == 1;
+        }
+
+        @Override
+        protected long tryAcquireShared(long key) {
+            return key == 1 ? 0 : -1;
+        }
     }
 
     private static final class Answer extends RecursiveTask<String> {

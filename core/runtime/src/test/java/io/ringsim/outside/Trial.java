@@ -6,9 +6,11 @@ import io.ringsim.runtime.hooks.FutureHooks;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -28,6 +30,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Collector;
+import java.util.stream.Gatherer;
 import java.util.stream.Stream;
 import scala.concurrent.ExecutionContext;
 
@@ -174,8 +177,9 @@ final class Trial {
             return "null";
         }
         var types = new TreeSet<>(VISIBLE_TYPES.get(result.getClass()));
-        // A stand-in lacks the types of the implementation that it replaces, and the views of a map have one more.
+        // These stand-ins differ from the originals in types that the API does not promise.
         switch (result) {
+            case InstantSource _ -> types.removeAll(Set.of("Comparable", "Constable"));
             case Condition _ -> types.remove("ConditionObject");
             case Executor _ when isGlobalContext(result) -> types.retainAll(Set.of("Executor"));
             case Collection<?> _
@@ -203,6 +207,10 @@ final class Trial {
                 case Future<?> future -> "of " + describe(future.get());
                 case BaseStream<?, ?> stream -> stream.isParallel() + " " + describeFirst(stream);
                 case Collector<?, ?, ?> collector -> describeCollector((Collector<Object, ?, ?>) collector);
+                case Gatherer<?, ?, ?> gatherer ->
+                    describe(Stream.of("a", "b")
+                            .gather((Gatherer<Object, ?, ?>) gatherer)
+                            .toList());
                 case Random random -> describeSeeded(random);
                 case Thread started -> started.getName() + " " + started.isVirtual() + " " + started.isDaemon();
                 default -> describe(value);
@@ -285,6 +293,7 @@ final class Trial {
             case Executor _ when isGlobalContext(resource) -> {} // other tests use it too
             case ExecutorService pool -> pool.shutdownNow();
             case Future<?> future -> future.cancel(/* mayInterruptIfRunning= */ false);
+            case AsynchronousChannelGroup group -> group.shutdownNow();
             case Timer timer -> timer.cancel();
             case AutoCloseable closeable -> closeable.close();
             default -> {}
