@@ -48,8 +48,8 @@ class OutsideSimulationTest {
             "|",
             // The overload with an executor or a clock is called, which only an override or a mock can tell.
             "\\S*(/Complet\\w+\\.\\w+Async|Chronology.dateNow)\\(\\S* with \\[mock.*",
-            // The stand-in for the common pool is another object, with its own statistics.
-            ".* then the common pool's \\S*\\.(hashCode|toString|getStealCount|getDelayedTaskCount)\\(.*",
+            // The stand-in for the common pool is another object, with its own counts of waiting tasks.
+            ".* then the common pool's \\S*\\.(hashCode|getDelayedTaskCount)\\(.*",
             // Scala's singleton objects are never null.
             "scala/\\S*\\$\\.\\S* with \\[null.*",
             // The ordered sets and maps are copied again.
