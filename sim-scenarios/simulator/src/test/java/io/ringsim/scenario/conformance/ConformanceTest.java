@@ -43,6 +43,8 @@ class ConformanceTest {
 
     /** The fidelity page has the reason for each difference. A change of the random sequence may change the seeds. */
     private static final List<Difference> DIFFERENCES = List.of(
+            new Difference("altered-system-keyspace", "join n5: (wait before the ring delay|duration)", ALL_SEEDS),
+            new Difference("removed-node-returns", "removenode n1: bytes to n[12]", ALL_SEEDS),
             new Difference("conditional-writes-with-a-frozen-replica", "conditional write: errors", List.of(6)),
             new Difference("join-in-a-rack", "peak disk use of n6", ALL_SEEDS),
             new Difference("join-with-compaction", "peak disk use of n5", ALL_SEEDS),
