@@ -26,9 +26,11 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,9 @@ final class LocalCoordinator {
 
     private static final int KEY_BYTES_MAX = 0xFFFF;
 
+    private record Translation(Call call, CqlTable table, String statement) {}
+
+    private final Map<Map.Entry<String, Action>, Translation> translations = new ConcurrentHashMap<>();
     private final HostSettings settings;
     private final Optional<String> persistenceKeyspace;
     private final ActorRef<Node.Command> actor;
@@ -180,11 +185,22 @@ final class LocalCoordinator {
         return session.table(Ring.tableId(call.text())).thenCompose(definition -> {
             var table = definition.orElseThrow(() -> CqlError.invalid("table " + call.text()
                     + " does not exist; create it with CREATE TABLE, or list it in ringsim.host.keyspaces"));
-            var statement = toCql(call, table); // also validates the table and the codecs of a GET_TIMESTAMP
+            var statement = statementOf(call, table); // also validates the table and the codecs of a GET_TIMESTAMP
             return call.action() == Action.GET_TIMESTAMP
                     ? readTimestamp(table, parameters)
                     : session.execute(statement, parameters);
         });
+    }
+
+    /** Repeats the last translation of the call's action and table, unless the call or the table has changed. */
+    private String statementOf(Call call, CqlTable table) {
+        var key = Map.entry(call.text(), call.action());
+        var last = translations.get(key);
+        if (last == null || !last.call().equals(call) || !last.table().equals(table)) {
+            last = new Translation(call, table, toCql(call, table));
+            translations.put(key, last);
+        }
+        return last.statement();
     }
 
     private CompletionStage<DirectSession.Page> readTimestamp(CqlTable table, DirectSession.Parameters parameters) {

@@ -55,7 +55,16 @@ public record CqlTable(
     }
 
     public List<Column> columns(Kind kind) {
-        return columns.stream().filter(column -> column.kind() == kind).toList();
+        return columns.subList(countBefore(kind.ordinal()), countBefore(kind.ordinal() + 1));
+    }
+
+    /** Returns the number of columns whose kind has a lower ordinal. They come first. */
+    private int countBefore(int ordinal) {
+        int count = 0;
+        while (count < columns.size() && columns.get(count).kind().ordinal() < ordinal) {
+            count++;
+        }
+        return count;
     }
 
     public List<Column> partitionKey() {
@@ -97,7 +106,8 @@ public record CqlTable(
     }
 
     public boolean isCounter() {
-        return columns.stream().anyMatch(column -> column.type() == SimpleType.COUNTER);
+        // Either all columns outside the primary key are counters, or none is.
+        return !columns.isEmpty() && columns.getLast().type() == SimpleType.COUNTER;
     }
 
     /** Returns the column names as a comma-separated list. */

@@ -97,7 +97,7 @@ record PrimaryKeyRestrictions(
             var values = part.values(scope);
             scope.budget()
                     .charge(COMBINATION_BYTES * prefixes.size() * values.size(), "the combinations of its IN values");
-            var extended = new ArrayList<List<Bytes>>();
+            var extended = new ArrayList<List<Bytes>>(values.size());
             for (var shorter : prefixes) {
                 for (var value : values) {
                     var next = new ArrayList<>(shorter);
@@ -113,11 +113,9 @@ record PrimaryKeyRestrictions(
 
     /** Returns the selected clusterings in clustering order. All clustering columns must be restricted by EQ or IN. */
     List<Bytes> clusterings(EvaluationScope scope) {
-        // The combinations are built here only to reject oversized ones, so they do not stay charged to the budget.
-        long mark = scope.budget().usedBytes();
-        combinations(prefix, scope).forEach(KeyTokens::checkLength);
-        scope.budget().resetTo(mark);
-        return clusteringPrefixes(scope).stream()
+        var combinations = combinations(prefix, scope);
+        combinations.forEach(KeyTokens::checkLength);
+        return inOrder(combinations).stream()
                 .map(table.clusteringCodec()::encode)
                 .toList();
     }
@@ -127,6 +125,10 @@ record PrimaryKeyRestrictions(
         var prefixes = new ArrayList<>(combinations(prefix, scope));
         // An oversized prefix cannot match any row.
         prefixes.removeIf(parts -> KeyTokens.length(parts) > KeyTokens.MAX_LENGTH);
+        return inOrder(prefixes);
+    }
+
+    private List<List<Bytes>> inOrder(List<List<Bytes>> prefixes) {
         return prefixes.size() < 2
                 ? prefixes
                 : prefixes.stream()
