@@ -1,6 +1,5 @@
 package io.ringsim.storage;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
@@ -175,7 +174,7 @@ final class OpenStore {
     }
 
     /** Rejects a read of a non-local table if this node is not a replica yet. Returns true if the read was rejected. */
-    private boolean rejectIfNotReplica(TableId table, ActorRef<? super LocalStore.Refused> replyTo) {
+    private boolean rejectIfNotReplica(TableId table, LocalStore.Recipient<? super LocalStore.Refused> replyTo) {
         var rejection = record.readRejectionReason();
         if (rejection.isEmpty() || LocalStore.isSystemTable(table)) {
             return false;
@@ -228,7 +227,7 @@ final class OpenStore {
                         streams.forgetObsoleteTables(define.dropped());
                         define.replyTo().tell(new LocalStore.Applied(warnings));
                     },
-                    replyingRefused(define.replyTo()));
+                    replyingRefused(define.replyTo()::tell));
             engine.tables().define(this::retryFailedRecordWrite, define.dropped(), define.tables(), reply);
         });
         return Behaviors.same();
@@ -258,7 +257,7 @@ final class OpenStore {
         return true;
     }
 
-    private static Consumer<IOException> replyingRefused(ActorRef<? super LocalStore.Refused> replyTo) {
+    private static Consumer<IOException> replyingRefused(LocalStore.Recipient<? super LocalStore.Refused> replyTo) {
         return failure -> replyTo.tell(DiskOutcomes.toRefusal(failure));
     }
 
@@ -331,7 +330,7 @@ final class OpenStore {
 
     /** The callback that replies to the sender of a write. */
     private record WriteReply(
-            ActorRef<? super LocalStore.ApplyOutcome> replyTo,
+            LocalStore.Recipient<? super LocalStore.ApplyOutcome> replyTo,
             Tracing tracing,
             SuspendedRanges suspended,
             Runnable onFinished)

@@ -167,8 +167,11 @@ public final class SuspendedRanges {
         return false;
     }
 
-    private boolean deferOrReject(LocalStore.Command read, ActorRef<? super LocalStore.Refused> replyTo) {
-        return tryDefer(read, /* bytes= */ 0) || reject(replyTo, new LocalStore.Refused(REASON));
+    private boolean deferOrReject(LocalStore.Command read, LocalStore.Recipient<? super LocalStore.Refused> replyTo) {
+        if (!tryDefer(read, /* bytes= */ 0)) {
+            replyTo.tell(new LocalStore.Refused(REASON));
+        }
+        return true;
     }
 
     private static StreamStore.IoFailed streamFailure() {

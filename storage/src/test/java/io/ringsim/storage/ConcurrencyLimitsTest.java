@@ -74,7 +74,9 @@ class ConcurrencyLimitsTest {
         for (int i = 0; i < REQUESTS; i++) {
             int number = i;
             store.tell(new LocalStore.Read(
-                    PartitionQuery.all(StoreWorld.TABLE, StoreWorld.key(i)), listener, step -> started.add(number)));
+                    PartitionQuery.all(StoreWorld.TABLE, StoreWorld.key(i)),
+                    listener::tell,
+                    step -> started.add(number)));
         }
 
         world.simulation().runFor(Duration.ofMillis(10));

@@ -165,10 +165,10 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
             List<NodeId> pending) {
         var replication = replicated.replication();
         var ring = replicated.ring();
-        var factors = ConsistencyLevel.datacenters(replication);
-        if (level == ConsistencyLevel.EACH_QUORUM && !factors.isEmpty()) {
+        if (level == ConsistencyLevel.EACH_QUORUM
+                && !ConsistencyLevel.datacenters(replication).isEmpty()) {
             var parts = new ArrayList<Part>();
-            for (var name : factors.keySet()) {
+            for (var name : ConsistencyLevel.datacenters(replication).keySet()) {
                 int quorum = ConsistencyLevel.quorumOf(replication, ring, name);
                 parts.add(part(
                         quorum,
@@ -226,7 +226,12 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
 
     /** Returns true if responses from the given nodes satisfy the consistency level. */
     boolean isMetBy(Collection<NodeId> responders) {
-        return allParts().stream().allMatch(part -> part.countIn(responders) >= part.count());
+        for (var part : allParts()) {
+            if (part.countIn(responders) < part.count()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the Unavailable error if the live nodes cannot satisfy the consistency level. */

@@ -28,6 +28,7 @@ import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Handoff;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Tracing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -282,6 +283,10 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     record FromPeer(NodeId peer, StorageMessage message) implements Command {}
 
+    /** The response of the local store to a peer's request. */
+    record Served(NodeId peer, StorageMessage.Response response, Replicas local, Tracing.Stage stage)
+            implements Command {}
+
     record ConnectionLost(NodeId peer) implements Command {}
 
     /** Signals that a request actor has replied to its client. */
@@ -385,6 +390,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             case DeliverHint hint -> writes.deliverHint(hint);
             case HandOff handOff -> handOff(handOff.request());
             case FromPeer from -> onFromPeer(from.peer(), from.message());
+            case Served served -> served.local().sendResponse(served.peer(), served.response(), served.stage());
             case Ended ended -> requests.onEnded(ended.request());
             case ReadEnded ended -> requests.onEnded(ended);
             case ConnectionLost _ -> {} // requests that are waiting for this peer will time out

@@ -73,7 +73,8 @@ record ExpectedReplicas(RingSnapshot ring, TableId table, Key key) {
      * Returns the current ring, plus the ring after each topology change in progress that affects this kind of request.
      */
     private List<ReplicatedRing> rings(Access access) {
-        var rings = new ArrayList<>(List.of(new ReplicatedRing(ring.view().ring(), replication())));
+        var rings = new ArrayList<ReplicatedRing>(1);
+        rings.add(new ReplicatedRing(ring.view().ring(), replication()));
         ring.replicationChangeOf(table.keyspace())
                 .filter(change -> access == Access.WRITE || change.isSwitching())
                 .ifPresent(change -> rings.add(
@@ -101,11 +102,11 @@ record ExpectedReplicas(RingSnapshot ring, TableId table, Key key) {
         Assertion.REQUEST_CHECKS_EPOCH.require(
                 ring.epoch() >= knownEpoch, "a request for %s of %s missed epoch %s", key, table, knownEpoch);
         for (var members : rings(access)) {
-            var datacenters =
-                    ConsistencyLevel.datacenters(members.replication()).keySet();
-            if (level.consistency() != ConsistencyLevel.EACH_QUORUM || datacenters.isEmpty()) {
-                datacenters =
-                        new TreeSet<>(List.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS));
+            Set<String> datacenters = level.consistency() == ConsistencyLevel.EACH_QUORUM
+                    ? ConsistencyLevel.datacenters(members.replication()).keySet()
+                    : Set.of();
+            if (datacenters.isEmpty()) {
+                datacenters = Set.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS);
             }
             for (var datacenter : datacenters) {
                 requireInGroup(rule, level.consistency(), members, datacenter, responders);

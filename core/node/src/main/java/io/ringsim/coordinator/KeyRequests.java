@@ -1,7 +1,6 @@
 package io.ringsim.coordinator;
 
 import akka.actor.ActorPath;
-import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
@@ -344,7 +343,7 @@ public final class KeyRequests {
     }
 
     /** Returns the origin of an update that a node applies, and forgets the update's arrival. */
-    private Origin takeOrigin(NodeId node, Partition update, ActorRef<?> replyTo) {
+    private Origin takeOrigin(NodeId node, Partition update, LocalStore.Recipient<?> replyTo) {
         var origin = arrivingUpdates.forNode(node).remove(update);
         if (origin == null) {
             origin = coordinatedUpdates.forNode(node).get(update);
@@ -358,9 +357,11 @@ public final class KeyRequests {
         return sentOrigins.getOrDefault(new Sent(node, update), new Origin(node, "counter shard"));
     }
 
-    /** Returns whether a reply address is a message adapter of a {@link ReadCoordinator}. */
-    private boolean isRead(ActorRef<?> replyTo) {
-        return readers.contains(replyTo.path().parent());
+    /** Returns whether the outcome of a write goes to a {@link ReadCoordinator}. */
+    private boolean isRead(LocalStore.Recipient<?> replyTo) {
+        return replyTo instanceof Replicas.StoreReply reply
+                && reply.respond() instanceof Replicas.LocalAnswer answer
+                && readers.contains(answer.request().path());
     }
 
     private void onHintStored(NodeId node, Partition hints) {

@@ -112,8 +112,9 @@ record PartitionRound(ResponseResolver resolver, int limit, SortedMap<NodeId, By
 
     @Override
     public NavigableSet<NodeId> responders() {
-        var responders = new TreeSet<>(resolver.byReplica().keySet());
-        responders.addAll(cuts.keySet());
+        var responders = new TreeSet<NodeId>();
+        resolver.byReplica().forEach((replica, _) -> responders.add(replica));
+        cuts.forEach((replica, _) -> responders.add(replica));
         return responders;
     }
 

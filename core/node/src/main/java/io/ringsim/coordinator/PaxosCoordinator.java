@@ -156,8 +156,7 @@ final class PaxosCoordinator {
             timers.startSingleTimer(Replicas.TimedOut.INSTANCE, setup.timeout());
             var paxos = new PaxosCoordinator(context, timers, setup);
             // The outcome is unknown, because some replicas may have accepted the update.
-            return AssertionGuard.around(
-                    Replicas.Event.class, paxos.prepare(), reason -> paxos.end(paxos.casTimeout(/* received= */ 0)));
+            return AssertionGuard.around(paxos.prepare(), reason -> paxos.end(paxos.casTimeout(/* received= */ 0)));
         }));
     }
 

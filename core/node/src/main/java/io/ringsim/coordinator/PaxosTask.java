@@ -152,8 +152,7 @@ final class PaxosTask {
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
         return Behaviors.<Event>setup(context -> {
             var task = new PaxosTask(context, node, codec, invocation, gcGrace, ended);
-            return AssertionGuard.around(
-                    Event.class, task.loadingState(), reason -> task.reject(new Rejection.Other(reason)));
+            return AssertionGuard.around(task.loadingState(), reason -> task.reject(new Rejection.Other(reason)));
         });
     }
 

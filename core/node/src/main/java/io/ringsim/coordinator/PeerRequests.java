@@ -16,6 +16,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Tracing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +84,8 @@ final class PeerRequests {
     }
 
     private void serve(Replicas local, NodeId peer, StorageMessage.Request request) {
-        switch (request) {
-            case StorageMessage.Mutate mutate -> context.spawnAnonymous(ReplicaTask.apply(local, peer, mutate));
-            case StorageMessage.Read read -> context.spawnAnonymous(ReplicaTask.read(local, peer, read));
-            case StorageMessage.ReadRange read -> context.spawnAnonymous(ReplicaTask.read(local, peer, read));
-        }
+        var stage = request instanceof StorageMessage.Mutate ? Tracing.Stage.MUTATION : Tracing.Stage.READ;
+        local.askStore(request, response -> self.tell(new Coordinator.Served(peer, response, local, stage)));
     }
 
     /** Serves a traced request and attaches this replica's trace events to the response. */

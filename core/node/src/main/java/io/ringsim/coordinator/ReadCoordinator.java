@@ -156,7 +156,7 @@ final class ReadCoordinator {
         return Behaviors.setup(context -> {
             var read = new ReadCoordinator(context, setup);
             var first = read.startRound(setup.firstRound(), progress);
-            return AssertionGuard.around(Replicas.Event.class, first, reason -> read.end(new NotCoordinated(reason)));
+            return AssertionGuard.around(first, reason -> read.end(new NotCoordinated(reason)));
         });
     }
 
@@ -179,13 +179,11 @@ final class ReadCoordinator {
 
     /** Replaces the local replica if it is late with an earlier read, and enough other replicas remain. */
     private Progress withoutBusyLocalReplica(Progress progress) {
-        if (progress.plan().contacts().stream().noneMatch(requests::isLocalReadPending)) {
+        var self = setup.replicas().self();
+        if (!requests.isLocalReadPending(self) || !progress.plan().contacts().contains(self)) {
             return progress;
         }
-        return progress.plan()
-                .withoutReplica(setup.replicas().self())
-                .map(progress::withPlan)
-                .orElse(progress);
+        return progress.plan().withoutReplica(self).map(progress::withPlan).orElse(progress);
     }
 
     /** Returns the time after which a spare replica is queried, or empty if the read cannot speculate. */
@@ -197,10 +195,12 @@ final class ReadCoordinator {
 
     /** Waits for the responses to the current round. */
     private Behavior<Replicas.Event> waiting(ReadRound round, Progress progress) {
-        return timer.receive(() -> speculate(round, progress), () -> endWithTimeout(round.responders()))
-                .onMessage(Answered.class, answered -> onAnswered(answered, round, progress))
-                .onMessage(PeersDown.class, down -> onPeersDown(down, round, progress))
-                .build();
+        return timer.receive(
+                () -> speculate(round, progress),
+                () -> endWithTimeout(round.responders()),
+                event -> event instanceof Answered answered
+                        ? onAnswered(answered, round, progress)
+                        : onPeersDown((PeersDown) event, round, progress));
     }
 
     private Behavior<Replicas.Event> speculate(ReadRound round, Progress progress) {
@@ -374,11 +374,11 @@ final class ReadCoordinator {
             return endOrContinue(repairs.outcome(), progress);
         }
         return timer.receive(
-                        () -> onRepairsLate(repairs, progress),
-                        () -> endWithTimeout(repairs.upToDateContacts(progress.plan())))
-                .onMessage(Answered.class, answered -> onRepairResponse(answered, repairs, progress))
-                .onMessage(PeersDown.class, down -> Behaviors.same())
-                .build();
+                () -> onRepairsLate(repairs, progress),
+                () -> endWithTimeout(repairs.upToDateContacts(progress.plan())),
+                event -> event instanceof Answered answered
+                        ? onRepairResponse(answered, repairs, progress)
+                        : Behaviors.same());
     }
 
     /** Restarts the read, preferring the other replicas, if they can meet the level. Otherwise keeps waiting. */
@@ -473,13 +473,12 @@ final class ReadCoordinator {
         if (!requests.isAwaitingResponse()) {
             return stop(latencyNanos);
         }
-        return timer.receive(Behaviors::same, () -> stop(latencyNanos))
-                .onMessage(Answered.class, answered -> {
-                    requests.acceptResponse(answered);
-                    return timingLateReplicas(latencyNanos);
-                })
-                .onMessage(PeersDown.class, down -> Behaviors.same())
-                .build();
+        return timer.receive(Behaviors::same, () -> stop(latencyNanos), event -> {
+            if (event instanceof Answered answered) {
+                requests.acceptResponse(answered);
+            }
+            return timingLateReplicas(latencyNanos);
+        });
     }
 
     private Behavior<Replicas.Event> stop(long latencyNanos) {

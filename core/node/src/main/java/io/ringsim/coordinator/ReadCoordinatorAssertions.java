@@ -31,7 +31,8 @@ final class ReadCoordinatorAssertions {
 
     /** Records the repairs that the contributors of a new result need. */
     void onMerged(Map<NodeId, List<Mutation>> repairs) {
-        unappliedRepairs = repairs.values().stream().mapToInt(List::size).sum();
+        unappliedRepairs = 0;
+        repairs.values().forEach(mutations -> unappliedRepairs += mutations.size());
     }
 
     void onContributorRepaired() {

@@ -2,14 +2,13 @@ package io.ringsim.coordinator;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.coordinator.ReadCoordinator.Elapsed;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +47,21 @@ final class ReadTimer {
         timer = context.scheduleOnce(delay.orElse(remaining), context.getSelf(), elapsed);
     }
 
-    /** Returns a behavior builder that already handles the timer, and cancels the timer when the actor stops. */
-    BehaviorBuilder<Replicas.Event> receive(
-            Supplier<Behavior<Replicas.Event>> onSpeculation, Supplier<Behavior<Replicas.Event>> onTimeout) {
-        return Behaviors.receive(Replicas.Event.class)
-                .onMessage(Elapsed.class, stale -> stale.timer() != timersStarted, stale -> Behaviors.same())
-                .onMessage(Elapsed.class, elapsed -> elapsed.isSpeculation() ? onSpeculation.get() : onTimeout.get())
-                .onSignal(PostStop.class, stop -> {
+    /** Returns a behavior that handles the timer, and cancels it at the only signal, that of the actor's stop. */
+    Behavior<Replicas.Event> receive(
+            Supplier<Behavior<Replicas.Event>> onSpeculation,
+            Supplier<Behavior<Replicas.Event>> onTimeout,
+            Function<Replicas.Event, Behavior<Replicas.Event>> onOther) {
+        return Behaviors.receive(
+                (_, event) -> {
+                    if (!(event instanceof Elapsed elapsed)) {
+                        return onOther.apply(event);
+                    } else if (elapsed.timer() != timersStarted) {
+                        return Behaviors.same();
+                    }
+                    return elapsed.isSpeculation() ? onSpeculation.get() : onTimeout.get();
+                },
+                (_, _) -> {
                     cancel();
                     return Behaviors.same();
                 });

@@ -70,7 +70,7 @@ final class ReplicaRequests {
     private long registerRequest(NodeId replica, RequestType type) {
         long id = setup.id();
         if (isLocal(replica)) {
-            // The local store responds exactly once, through one adapter for reads and one for writes.
+            // The local store responds exactly once, so it needs only one id for reads and one for writes.
             id += type == RequestType.READ ? 0 : 1;
         } else {
             id += remoteMessagesSent % ClientRequests.IDS_PER_REQUEST;
@@ -94,11 +94,13 @@ final class ReplicaRequests {
     }
 
     /**
-     * Returns whether the replica is the local one and has not responded to an earlier read request. The responses of
-     * the local store carry no request id, so the store must not get a second read request in the meantime.
+     * Returns whether the replica is the local one and has not responded to an earlier read request. Local reads
+     * share one id, so the store must not get a second read request in the meantime.
      */
     boolean isLocalReadPending(NodeId replica) {
-        return isLocal(replica) && awaited.stream().anyMatch(late -> late.isRead() && isLocal(late.replica()));
+        return isLocal(replica)
+                && !awaited.isEmpty()
+                && awaited.stream().anyMatch(late -> late.isRead() && isLocal(late.replica()));
     }
 
     /** Returns the replica of each read request that has no response yet, in any phase. */

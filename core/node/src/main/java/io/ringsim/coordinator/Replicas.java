@@ -17,6 +17,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Tracing;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Sends requests to replicas and responses to coordinators. Peers are reached over the network, and the local replica
@@ -97,35 +98,44 @@ record Replicas(Coordinator.Setup node, Optional<RequestTrace> trace) {
      * node's {@link Coordinator}.
      */
     void sendRequest(ActorContext<Event> context, NodeId replica, Request request) {
-        var self = self();
-        if (!replica.equals(self)) {
+        if (replica.equals(self())) {
+            askStore(request, new LocalAnswer(replica, context.getSelf()));
+        } else {
             send(replica, request);
-        } else if (request instanceof Mutate mutate) {
-            var replyTo = context.messageAdapter(
-                    LocalStore.ApplyOutcome.class, outcome -> new Answered(self, toResponse(request.id(), outcome)));
-            store().tell(new LocalStore.Apply(mutate.mutation(), replyTo, tracing()));
-        } else if (request instanceof Read read) {
-            store().tell(new LocalStore.Read(read.query(), readAdapter(context, request.id()), tracing()));
-        } else if (request instanceof ReadRange read) {
-            store().tell(new LocalStore.ReadRange(read.query(), readAdapter(context, request.id()), tracing()));
         }
     }
 
-    private ActorRef<LocalStore.ReadOutcome> readAdapter(ActorContext<Event> context, long id) {
-        return context.messageAdapter(
-                LocalStore.ReadOutcome.class, outcome -> new Answered(self(), toResponse(id, outcome)));
+    /** Passes a request to the local store, which calls {@code respond} on any thread. */
+    void askStore(Request request, Consumer<StorageMessage.Response> respond) {
+        var reply = new StoreReply(request.id(), respond);
+        store().tell(
+                        switch (request) {
+                            case Mutate mutate -> new LocalStore.Apply(mutate.mutation(), reply, tracing());
+                            case Read read -> new LocalStore.Read(read.query(), reply, tracing());
+                            case ReadRange read -> new LocalStore.ReadRange(read.query(), reply, tracing());
+                        });
     }
 
-    static StorageMessage.Response toResponse(long id, LocalStore.ApplyOutcome outcome) {
-        return outcome instanceof LocalStore.Refused refused ? new Refused(id, refused.reason()) : new Mutated(id);
-    }
-
-    static StorageMessage.Response toResponse(long id, LocalStore.ReadOutcome outcome) {
-        if (outcome instanceof LocalStore.Rows rows) {
-            return new Rows(id, rows.partition());
+    /** Passes the response of the local replica to the actor that coordinates the request. */
+    record LocalAnswer(NodeId self, ActorRef<Event> request) implements Consumer<StorageMessage.Response> {
+        @Override
+        public void accept(StorageMessage.Response response) {
+            request.tell(new Answered(self, response));
         }
-        return outcome instanceof LocalStore.Page page
-                ? new Page(id, page.page())
-                : new Refused(id, ((LocalStore.Refused) outcome).reason());
+    }
+
+    /** Turns an outcome of the store into the response to a request. */
+    record StoreReply(long id, Consumer<StorageMessage.Response> respond)
+            implements LocalStore.Recipient<LocalStore.Outcome> {
+        @Override
+        public void tell(LocalStore.Outcome outcome) {
+            respond.accept(
+                    switch (outcome) {
+                        case LocalStore.Applied _ -> new Mutated(id);
+                        case LocalStore.Rows rows -> new Rows(id, rows.partition());
+                        case LocalStore.Page page -> new Page(id, page.page());
+                        case LocalStore.Refused refused -> new Refused(id, refused.reason());
+                    });
+        }
     }
 }

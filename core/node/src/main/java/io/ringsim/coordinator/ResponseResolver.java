@@ -18,9 +18,6 @@ import java.util.TreeMap;
  * repairs.
  */
 record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<NodeId, Partition> byReplica) {
-    ResponseResolver {
-        byReplica = Collections.unmodifiableSortedMap(new TreeMap<>(byReplica));
-    }
 
     static ResponseResolver empty(PartitionQuery query, TableMetadata table) {
         return new ResponseResolver(query, table, Collections.emptySortedMap());
@@ -29,12 +26,27 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
     ResponseResolver withResponse(NodeId replica, Partition partition) {
         var responses = new TreeMap<>(byReplica);
         responses.put(replica, partition);
-        return new ResponseResolver(query, table, responses);
+        return new ResponseResolver(query, table, Collections.unmodifiableSortedMap(responses));
+    }
+
+    /** Returns whether there are responses, and all are equal. They then need no merge, no repair and no retry. */
+    private boolean agree() {
+        var responses = byReplica.values().iterator();
+        if (!responses.hasNext()) {
+            return false;
+        }
+        var first = responses.next();
+        while (responses.hasNext()) {
+            if (!first.equals(responses.next())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the merged responses, without data that is shadowed by a tombstone. */
     Partition merge() {
-        if (byReplica.size() == 1) {
+        if (agree()) {
             return byReplica.values().iterator().next();
         }
         var sources = byReplica.values().stream()
@@ -51,7 +63,7 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
      * @param limit the number of live rows that the client needs
      */
     boolean isShortRead(int limit, long nowSeconds) {
-        if (byReplica.size() == 1) {
+        if (agree()) {
             return false; // Only the tombstones of another replica can remove rows.
         }
         var order = readOrder();
@@ -121,7 +133,7 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
 
     /** Returns a read repair mutation for each replica that is missing some of the merged data. */
     SortedMap<NodeId, Mutation> repairs(Partition merged) {
-        if (byReplica.size() == 1) {
+        if (agree()) {
             return Collections.emptySortedMap();
         }
         var repairs = new TreeMap<NodeId, Mutation>();

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -31,6 +32,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Coordinates one write. Sends the request to all live natural and
@@ -76,6 +79,7 @@ final class WriteCoordinator {
 
     private final ActorContext<Replicas.Event> context;
     private final Setup setup;
+    private final Cancellable timeout;
     private WritePlan plan;
     private Mutate request;
     /** Whether the client has received a successful reply. */
@@ -99,14 +103,14 @@ final class WriteCoordinator {
         this.setup = setup;
         this.plan = setup.plan();
         this.request = setup.request();
+        this.timeout = context.scheduleOnce(setup.timeout(), context.getSelf(), TimedOut.INSTANCE);
     }
 
     static Behavior<Replicas.Event> create(Setup setup) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startSingleTimer(TimedOut.INSTANCE, setup.timeout());
+        return Behaviors.setup(context -> {
             var write = new WriteCoordinator(context, setup);
-            return AssertionGuard.around(Replicas.Event.class, write.begin(), write::onAssertionFailed);
-        }));
+            return AssertionGuard.around(write.begin(), write::onAssertionFailed);
+        });
     }
 
     private Behavior<Replicas.Event> begin() {
@@ -164,15 +168,18 @@ final class WriteCoordinator {
                             confirmedReplicas());
             return replyToClient(new Written(List.copyOf(acknowledged)));
         }
+        return refused.isEmpty() || canStillSucceed()
+                ? waiting(this::onAnswered, this::onTimedOut)
+                : replyToClient(new WriteFailed(plan.level(), received(), requirement.required(), type(), refused));
+    }
+
+    private boolean canStillSucceed() {
         var remaining = new ArrayList<>(plan.alive());
         remaining.removeAll(refused.keySet());
         // If one replica reports that the table was dropped or truncated, the write fails at once. Otherwise replicas
         // with an older schema could acknowledge a write that is about to be deleted.
         boolean isTableObsolete = refused.values().stream().anyMatch(Rejection.ObsoleteTable.class::isInstance);
-        boolean canSucceed = requirement.isMetBy(remaining) || refused.isEmpty();
-        return canSucceed && !isTableObsolete
-                ? waiting()
-                : replyToClient(new WriteFailed(plan.level(), received(), requirement.required(), type(), refused));
+        return !isTableObsolete && plan.requirement().isMetBy(remaining);
     }
 
     private ExpectedReplicas expectedReplicas() {
@@ -181,11 +188,13 @@ final class WriteCoordinator {
 
     /** Returns the replicas that have acknowledged the request of the current plan. */
     private List<NodeId> confirmedReplicas() {
-        var acknowledgement = new Mutated(request.id());
-        return responses.stream()
-                .filter(response -> acknowledgement.equals(response.answer()))
-                .map(Answered::replica)
-                .toList();
+        var confirmed = new ArrayList<NodeId>(responses.size());
+        for (var response : responses) {
+            if (response.answer() instanceof Mutated mutated && mutated.id() == request.id()) {
+                confirmed.add(response.replica());
+            }
+        }
+        return confirmed;
     }
 
     private Behavior<Replicas.Event> onAssertionFailed(String reason) {
@@ -209,11 +218,15 @@ final class WriteCoordinator {
                 request.mutation().key());
     }
 
-    private Behavior<Replicas.Event> waiting() {
-        return Behaviors.receive(Replicas.Event.class)
-                .onMessage(Answered.class, this::onAnswered)
-                .onMessageEquals(TimedOut.INSTANCE, this::onTimedOut)
-                .build();
+    /** Waits for a response or the timeout. The only signal is that of the actor's stop. */
+    private Behavior<Replicas.Event> waiting(
+            Function<Answered, Behavior<Replicas.Event>> onAnswered, Supplier<Behavior<Replicas.Event>> onTimedOut) {
+        return Behaviors.receive(
+                (_, event) -> event instanceof Answered answered ? onAnswered.apply(answered) : onTimedOut.get(),
+                (_, _) -> {
+                    timeout.cancel();
+                    return Behaviors.same();
+                });
     }
 
     private Behavior<Replicas.Event> onAnswered(Answered answered) {
@@ -278,10 +291,7 @@ final class WriteCoordinator {
         if (setup.storeHint().isEmpty() || unresponsiveReplicas().isEmpty()) {
             return storeHintsAndStop();
         }
-        return Behaviors.receive(Replicas.Event.class)
-                .onMessage(Answered.class, this::onLateResponse)
-                .onMessageEquals(TimedOut.INSTANCE, this::storeHintsAndStop)
-                .build();
+        return waiting(this::onLateResponse, this::storeHintsAndStop);
     }
 
     private Behavior<Replicas.Event> onLateResponse(Answered answered) {
@@ -297,9 +307,9 @@ final class WriteCoordinator {
     }
 
     private List<NodeId> unresponsiveReplicas() {
-        return plan.alive().stream()
-                .filter(replica -> !acknowledged.contains(replica) && !refused.containsKey(replica))
-                .toList();
+        var unresponsive = new ArrayList<>(plan.alive());
+        unresponsive.removeIf(replica -> acknowledged.contains(replica) || refused.containsKey(replica));
+        return unresponsive;
     }
 
     private boolean mustHintRejections() {
@@ -316,6 +326,7 @@ final class WriteCoordinator {
             storeHints(refused.keySet());
         }
         setup.storeHint().ifPresent(this::checkHints);
+        timeout.cancel();
         lateWrites().release(lateBytes);
         setup.ended().tell(new Coordinator.Ended(setup.id()));
         return Behaviors.stopped();

@@ -61,11 +61,13 @@ record WritePlan(
         var targets = view.writeTargets(keyspace.replication(), token);
         var pending = new ArrayList<>(targets);
         pending.removeAll(natural);
+        var alive = new ArrayList<>(targets);
+        alive.removeIf(isAlive.negate());
         return new WritePlan(
                 level,
                 natural,
                 pending,
-                targets.stream().filter(isAlive).toList(),
+                alive,
                 ConsistencyRequirement.of(level, view, keyspace, coordinatorLocation.datacenter(), natural, pending));
     }
 
@@ -149,9 +151,10 @@ record WritePlan(
 
     /** Returns the natural and pending replicas that are down. */
     List<NodeId> downReplicas() {
-        return Stream.concat(natural.stream(), pending.stream())
-                .filter(node -> !alive.contains(node))
-                .toList();
+        var down = new ArrayList<>(natural);
+        down.addAll(pending);
+        down.removeAll(alive);
+        return down;
     }
 
     /** Returns the Unavailable error if fewer nodes are alive than the consistency level requires. */

@@ -166,9 +166,12 @@ public record RingTopology(
     }
 
     public Optional<ReplicationChange> replicationChangeOf(String keyspace) {
-        return replicationChanges.stream()
-                .filter(change -> change.keyspace().equals(keyspace))
-                .findFirst();
+        for (var change : replicationChanges) {
+            if (change.keyspace().equals(keyspace)) {
+                return Optional.of(change);
+            }
+        }
+        return Optional.empty();
     }
 
     public RingTopology withReplicationChanges(List<ReplicationChange> changes) {

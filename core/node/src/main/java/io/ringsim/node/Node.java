@@ -289,6 +289,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var operations = node.operations;
         var log = node.metadataLog;
         return newReceiveBuilder()
+                .onMessage(ClientCommand.class, handle(this::onClientCommand))
                 .onMessage(Operate.class, handle(operations.interruptions::operate))
                 .onMessage(ForceRemoval.class, handle(force -> operations.tell(Operation.Force.INSTANCE)))
                 .onMessage(CancelOperation.class, handle(this::onCancelOperation))
@@ -297,7 +298,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
                         handle(stop -> node.operations.tell(new Operation.Cancel(stop.reason()))))
                 .onMessage(RunRepair.class, handle(operations.interruptions::run))
                 .onMessage(CancelRepair.class, handle(operations.interruptions::cancel))
-                .onMessage(ClientCommand.class, handle(this::onClientCommand))
                 .onMessage(GetState.class, handle(request -> request.replyTo().tell(state.state())))
                 .onMessage(Watch.class, handle(this::onWatch))
                 .onMessage(Reconfigure.class, handle(this::onReconfigure))

@@ -42,11 +42,16 @@ public interface LocalStore {
         String keyspace();
     }
 
+    /** Receives the outcome of a read or write, which thus needs no actor of its own. Called on any thread; must not block. */
+    interface Recipient<T> {
+        void tell(T outcome);
+    }
+
     /** Applies a mutation. Replies once the write is as durable as the store guarantees, or has been rejected. */
-    record Apply(Mutation mutation, ActorRef<? super ApplyOutcome> replyTo, Tracing tracing)
+    record Apply(Mutation mutation, Recipient<? super ApplyOutcome> replyTo, Tracing tracing)
             implements Command, RowAccess {
         public Apply(Mutation mutation, ActorRef<? super ApplyOutcome> replyTo) {
-            this(mutation, replyTo, Tracing.NONE);
+            this(mutation, replyTo::tell, Tracing.NONE);
         }
 
         @Override
@@ -55,7 +60,10 @@ public interface LocalStore {
         }
     }
 
-    sealed interface ApplyOutcome extends DeadLetterSuppression permits Applied, Refused {}
+    /** The outcome of a read or a write. */
+    sealed interface Outcome extends DeadLetterSuppression {}
+
+    sealed interface ApplyOutcome extends Outcome permits Applied, Refused {}
 
     /** The request has succeeded. Only the automatic snapshots of {@link DefineTables} give warnings for the client. */
     record Applied(List<String> warnings) implements ApplyOutcome {
@@ -72,10 +80,10 @@ public interface LocalStore {
     }
 
     /** Reads rows of one partition. */
-    record Read(PartitionQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing)
+    record Read(PartitionQuery query, Recipient<? super ReadOutcome> replyTo, Tracing tracing)
             implements Command, RowAccess {
         public Read(PartitionQuery query, ActorRef<? super ReadOutcome> replyTo) {
-            this(query, replyTo, Tracing.NONE);
+            this(query, replyTo::tell, Tracing.NONE);
         }
 
         @Override
@@ -84,7 +92,7 @@ public interface LocalStore {
         }
     }
 
-    sealed interface ReadOutcome extends DeadLetterSuppression permits Rows, Page, Refused {}
+    sealed interface ReadOutcome extends Outcome permits Rows, Page, Refused {}
 
     /**
      * The local result of a partition read, including tombstones that have not been purged.
@@ -124,10 +132,10 @@ public interface LocalStore {
     }
 
     /** Reads rows of a range of partitions. The reply is a {@link Page}, which is empty for a system table that was never created. */
-    record ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing)
+    record ReadRange(RangeQuery query, Recipient<? super ReadOutcome> replyTo, Tracing tracing)
             implements Command, RowAccess {
         public ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo) {
-            this(query, replyTo, Tracing.NONE);
+            this(query, replyTo::tell, Tracing.NONE);
         }
 
         @Override

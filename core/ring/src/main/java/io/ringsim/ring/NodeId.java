@@ -1,5 +1,7 @@
 package io.ringsim.ring;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The name of a node: an address such as {@code 127.0.9.1}, or a short name such as {@code n1}. Ordered
  * lexicographically. Immutable.
@@ -27,6 +29,17 @@ public record NodeId(String value) implements Comparable<NodeId> {
             }
         }
         return false;
+    }
+
+    // The generated equals and hashCode call method handles, which only the optimizing compiler makes fast.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeId node && value.equals(node.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
     }
 
     @Override

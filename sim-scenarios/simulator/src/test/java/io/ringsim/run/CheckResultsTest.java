@@ -168,7 +168,8 @@ class CheckResultsTest {
                         Mutation.of(
                                 LocalStore.PAXOS.id(),
                                 Partition.empty(apply.mutation().key())),
-                        apply.replyTo())
+                        apply.replyTo(),
+                        apply.tracing())
                 : command;
         return new Doctored(well, forget, UnaryOperator.identity());
     }

@@ -687,7 +687,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         return this;
     }
 
-    private Behavior<LocalStore.Command> refuseRows(ActorRef<? super LocalStore.Refused> replyTo) {
+    private Behavior<LocalStore.Command> refuseRows(LocalStore.Recipient<? super LocalStore.Refused> replyTo) {
         replyTo.tell(new LocalStore.Refused("this node models only data sizes and stores no rows"));
         return this;
     }
