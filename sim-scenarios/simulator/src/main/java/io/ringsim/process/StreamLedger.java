@@ -69,6 +69,8 @@ public final class StreamLedger {
 
     private record Flow(NodeId node, Direction direction) {}
 
+    private record Destination(NodeId node, String keyspace) {}
+
     /** The last plan that moves data to a node, or from it, no matter which node began it. */
     private record LastPlan(String plan, StreamTotals progress) {}
 
@@ -77,7 +79,7 @@ public final class StreamLedger {
     private final Map<SessionRecord.Id, End> endsById = new HashMap<>();
     private final Set<End> openEnds = new LinkedHashSet<>();
     private final Map<Flow, LastPlan> lastPlans = new HashMap<>();
-    private final List<Transfer> completedTransfers = new ArrayList<>();
+    private final Map<Destination, List<Transfer>> completedTransfers = new HashMap<>();
     private Duration lastCompletedAt = Duration.ZERO;
 
     StreamLedger(Supplier<Duration> clock) {
@@ -137,7 +139,11 @@ public final class StreamLedger {
             updateLastPlan(new Flow(streamed.node(), direction), streamed.event());
         }
         if (streamed.event() instanceof RangeStreamer.SessionEnded ended) {
-            completedTransfers.addAll(ended.result().done());
+            for (var transfer : ended.result().done()) {
+                completedTransfers
+                        .computeIfAbsent(new Destination(transfer.to(), transfer.keyspace()), any -> new ArrayList<>())
+                        .add(transfer);
+            }
         }
     }
 
@@ -200,10 +206,8 @@ public final class StreamLedger {
 
     /** Returns the nodes that have streamed the range of a token to a node, in the order of their sessions. */
     public List<NodeId> sourcesOf(String keyspace, Token token, NodeId node) {
-        return completedTransfers.stream()
-                .filter(transfer -> transfer.to().equals(node)
-                        && transfer.keyspace().equals(keyspace)
-                        && transfer.range().contains(token))
+        return completedTransfers.getOrDefault(new Destination(node, keyspace), List.of()).stream()
+                .filter(transfer -> transfer.range().contains(token))
                 .map(Transfer::from)
                 .distinct()
                 .toList();
