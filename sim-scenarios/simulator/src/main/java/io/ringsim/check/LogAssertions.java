@@ -178,10 +178,15 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
 
     private boolean isViewOf(Link link, RingView view) {
         var chosenEntry = chosenEntries.get(link);
-        return chosenEntry != null
+        boolean isEqual = chosenEntry != null
                 && chosenEntry.view().ring().equals(view.ring())
                 && chosenEntry.view().altering().equals(view.altering())
                 && chosenEntry.view().futureRings().equals(view.futureRings());
+        if (isEqual) {
+            // The nodes of a simulation share their rings, so the next comparison ends at their identity.
+            chosenEntries.computeIfPresent(link, (any, chosen) -> new Chosen(chosen.entry(), view));
+        }
+        return isEqual;
     }
 
     @Override
