@@ -6,6 +6,7 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.ring.NodeId;
 import io.ringsim.setup.Shortcut;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.LocalStore.Command;
@@ -34,14 +35,16 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
     }
 
     private final RunningRing ring;
+    private final NodeId node;
     private final ActorContext<Command> context;
     private final List<Runnable> deferredChecks = new ArrayList<>();
     private @Nullable Command deferredLoadRequest;
     private @Nullable Cancellable timer;
 
-    QuietStore(RunningRing ring, ActorContext<Command> context) {
+    QuietStore(RunningRing ring, NodeId node, ActorContext<Command> context) {
         super(Command.class);
         this.ring = ring;
+        this.node = node;
         this.context = context;
     }
 
@@ -52,15 +55,19 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
             return;
         }
         deferredChecks.add(schedule);
+        ring.wakeAfterSteadyState(node);
         if (timer == null) {
             timer = context.scheduleOnce(CHECK_DELAY_MAX, context.getSelf(), Wake.INSTANCE);
         }
     }
 
-    void onSteadyStateEnded() {
-        if (deferredLoadRequest != null || timer != null) {
+    /** Resumes the deferred work, and returns whether there is any. */
+    boolean onSteadyStateEnded() {
+        boolean hasDeferredWork = deferredLoadRequest != null || timer != null;
+        if (hasDeferredWork) {
             context.getSelf().tell(Wake.INSTANCE);
         }
+        return hasDeferredWork;
     }
 
     @Override
@@ -80,6 +87,7 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
         var loadRequest = command instanceof GetLoad ? command : deferredLoadRequest;
         if (canSkip(Shortcut.SKIP_QUIET_GOSSIP)) {
             deferredLoadRequest = loadRequest;
+            ring.wakeAfterSteadyState(node);
             return Behaviors.same();
         }
         deferredLoadRequest = null;

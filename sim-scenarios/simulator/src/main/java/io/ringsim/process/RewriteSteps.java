@@ -69,7 +69,12 @@ final class RewriteSteps implements RewritePacer {
             }
         };
         step = ring.pacer().steps().start(copy, bytes, STEP_BYTES_MIN, STEP_MAX.toNanos());
+        ring.wakeAfterSteadyState(node.id());
         return true;
+    }
+
+    boolean hasStep() {
+        return step != null;
     }
 
     @Override

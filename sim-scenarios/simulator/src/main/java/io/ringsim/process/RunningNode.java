@@ -458,7 +458,7 @@ public final class RunningNode implements NodeInspector {
 
     private Behavior<LocalStore.Command> wrapInQuietStore(
             ActorContext<LocalStore.Command> context, Behavior<LocalStore.Command> store) {
-        var interceptor = new QuietStore(ring, context);
+        var interceptor = new QuietStore(ring, id, context);
         quietStore = interceptor;
         if (disk instanceof RowsNodeDisk rows) {
             rows.setIdleGate(interceptor::scheduleCheck);
@@ -476,11 +476,12 @@ public final class RunningNode implements NodeInspector {
         }
     }
 
-    void onSteadyStateEnded() {
+    /** Ends the node's large step and resumes its deferred work. Returns whether it had either. */
+    boolean onSteadyStateEnded() {
+        boolean hasStep = rewriteSteps.hasStep();
         rewriteSteps.end();
-        if (quietStore != null) {
-            quietStore.onSteadyStateEnded();
-        }
+        boolean hasDeferredWork = quietStore != null && quietStore.onSteadyStateEnded();
+        return hasStep || hasDeferredWork;
     }
 
     @Override

@@ -53,7 +53,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -84,6 +86,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     private final SimulatedNetwork network;
     private final ActorSystem<Guardian.Command> system;
     private final SortedMap<NodeId, RunningNode> nodes = new TreeMap<>();
+
+    /** The nodes that may have work that waits for the end of the steady state. */
+    private final SortedSet<NodeId> waitingNodes = new TreeSet<>();
 
     private final List<RingObserver> listeners = new ArrayList<>();
     private final CoordinatorReports coordinatorReports = new CoordinatorReports(listeners);
@@ -145,7 +150,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
                         : LibraryConfig.WITHOUT_CLUSTER);
         this.traffic = new BackgroundTraffic(this);
         steadyState.onEnd(traffic::onLoadChanged);
-        steadyState.onEnd(() -> nodes.values().forEach(RunningNode::onSteadyStateEnded));
+        steadyState.onEnd(this::wakeNodes);
         this.nodeSettingsSource = (node, location) -> settings;
         this.idleTick = new IdleTick(simulation.events(), steadyState);
     }
@@ -388,6 +393,19 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     public SteadyState steadyState() {
         return steadyState;
+    }
+
+    /** Calls {@link RunningNode#onSteadyStateEnded} at each end of a steady state, until the node has no waiting work. */
+    void wakeAfterSteadyState(NodeId node) {
+        waitingNodes.add(node);
+    }
+
+    private void wakeNodes() {
+        for (var id : List.copyOf(waitingNodes)) {
+            if (!node(id).onSteadyStateEnded()) {
+                waitingNodes.remove(id);
+            }
+        }
     }
 
     private RingSettings settingsOf(NodeId node, Location location) {
