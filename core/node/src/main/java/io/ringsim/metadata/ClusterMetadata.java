@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * One entry of the metadata log: the complete cluster metadata at one epoch, as in Cassandra's Transactional Cluster
@@ -195,9 +196,12 @@ public record ClusterMetadata(
         if (!history.incarnation().equals(earlier.history.incarnation())) {
             changes.add("unsafe recovery");
         }
+        var earlierEntries =
+                earlier.schema.entries().stream().collect(Collectors.toMap(Schema.Entry::name, entry -> entry));
         for (var entry : schema.changes()) {
-            if (!earlier.schema.entries().contains(entry)) {
-                changes.add(verbOf(entry, earlier.schema) + " " + describe(entry.name()));
+            var before = Optional.ofNullable(earlierEntries.get(entry.name()));
+            if (!before.equals(Optional.of(entry))) {
+                changes.add(verbOf(entry, before.flatMap(Schema.Entry::definition)) + " " + describe(entry.name()));
             }
         }
         changes.addAll(topology.changesSince(earlier.topology));
@@ -207,14 +211,10 @@ public record ClusterMetadata(
         return changes.isEmpty() ? "no change" : String.join("; ", changes);
     }
 
-    private static String verbOf(Schema.Entry entry, Schema earlier) {
+    private static String verbOf(Schema.Entry entry, Optional<Definition> before) {
         if (entry.definition().isEmpty()) {
             return "drops";
         }
-        var before = earlier.entries().stream()
-                .filter(existing -> existing.name().equals(entry.name()))
-                .flatMap(existing -> existing.definition().stream())
-                .findFirst();
         if (before.isEmpty()) {
             return "creates";
         }

@@ -6,6 +6,8 @@ import io.ringsim.ring.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,6 +53,7 @@ public record Schema(String configured, List<Entry> entries) {
             entries.add(initialEntry(TableDefinition.of(table, List.of(), List.of(), new TreeMap<>())
                     .withIdsForVersion(0)));
         }
+        entries.sort(Comparator.comparing(Entry::name));
         return new Schema(name, List.of()).withEntries(entries);
     }
 
@@ -94,10 +97,16 @@ public record Schema(String configured, List<Entry> entries) {
     }
 
     private Schema withEntries(Collection<Entry> replacements) {
-        var merged = new TreeMap<Definition.Name, Entry>();
-        entries.forEach(entry -> merged.put(entry.name(), entry));
-        replacements.forEach(entry -> merged.put(entry.name(), entry));
-        return new Schema(configured, List.copyOf(merged.values()));
+        var merged = new ArrayList<>(entries);
+        for (var entry : replacements) {
+            int index = Collections.binarySearch(merged, entry, Comparator.comparing(Entry::name));
+            if (index >= 0) {
+                merged.set(index, entry);
+            } else {
+                merged.add(-index - 1, entry);
+            }
+        }
+        return new Schema(configured, merged);
     }
 
     /** {@return a schema in which a definition is added, or replaces the definition of the same name} */
@@ -216,7 +225,7 @@ public record Schema(String configured, List<Entry> entries) {
         while (index < entries.size()) {
             var name = entries.get(index).name().keyspace();
             keyspace(name).ifPresent(keyspaces::add);
-            index = countBefore(new Definition.Name(name + '\0', /* kind= */ "", /* name= */ ""));
+            index = countBefore(name + '\0');
         }
         return List.copyOf(keyspaces);
     }
@@ -259,9 +268,15 @@ public record Schema(String configured, List<Entry> entries) {
 
     /** {@return an immutable list of the tables of a keyspace, sorted by name} */
     public List<TableDefinition> tables(String keyspace) {
-        return tables().stream()
-                .filter(table -> table.name().keyspace().equals(keyspace))
-                .toList();
+        return keyspace(keyspace).isPresent() ? definitionsOf(TableDefinition.class, entriesOf(keyspace)) : List.of();
+    }
+
+    private List<Entry> entriesOf(String keyspace) {
+        return entries.subList(countBefore(keyspace), countBefore(keyspace + '\0'));
+    }
+
+    private int countBefore(String keyspace) {
+        return countBefore(new Definition.Name(keyspace, /* kind= */ "", /* name= */ ""));
     }
 
     /** {@return a schema with only the selected tables, their keyspaces, and the user-defined types of those keyspaces} */
