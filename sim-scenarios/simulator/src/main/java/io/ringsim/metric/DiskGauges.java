@@ -24,6 +24,9 @@ public final class DiskGauges {
         /** Returns the gauges of the named node. They are valid until the run continues. */
         DiskGauges ofNode(String name);
 
+        /** Makes the gauges cover all possible SSTable sizes, where they would otherwise cover a sample. */
+        void replayAllVariants();
+
         /** Returns the use of all disks over time, for a chart. */
         List<DiskRow> rows();
     }

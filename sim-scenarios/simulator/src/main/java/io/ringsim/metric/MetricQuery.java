@@ -66,6 +66,13 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         return row.traits().contains(MetricTable.Trait.DISK_SPACE);
     }
 
+    /** Makes the later readings of this metric complete enough to be compared with a bound. */
+    public void prepareForBound(Measurements run) {
+        if (isOfDiskSpace()) {
+            run.disks().replayAllVariants();
+        }
+    }
+
     public boolean isLatency() {
         return row.statistic().filter(RequestStatistic::isLatency).isPresent();
     }

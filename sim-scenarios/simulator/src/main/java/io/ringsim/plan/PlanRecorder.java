@@ -88,6 +88,7 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     public void onRing(RingInspector inspector) {
         ring = Optional.of(inspector);
         inspector.network().observe(this);
+        inspector.disks().forecast().replayAllVariants(); // a plan states the space that the change needs
         var design = inspector.design();
         design.members().forEach(member -> initialBytes.put(member.node(), design.initialBytes(member.node())));
         latestBytes.putAll(initialBytes);

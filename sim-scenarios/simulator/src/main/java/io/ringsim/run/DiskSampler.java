@@ -76,6 +76,11 @@ final class DiskSampler implements DiskGauges.Source {
     }
 
     @Override
+    public void replayAllVariants() {
+        ring.disks().forecast().replayAllVariants();
+    }
+
+    @Override
     public DiskGauges ofRing() {
         return ringGauges;
     }

@@ -7,6 +7,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.intercept.Interception;
 import io.ringsim.intercept.MessageAction;
 import io.ringsim.intercept.RingMessage;
+import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.TimeSeries;
 import io.ringsim.node.Node;
@@ -370,7 +371,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public double metric(String name) {
-        var measurements = control.parts().takeMeasurements();
+        var measurements = takeMeasurements();
         var reading = measurements
                 .table()
                 .require(name, OperatorAction.NAMES, measurements)
@@ -386,7 +387,7 @@ final class RingHandle implements SimulatedRing {
         if (window.toSeconds() < 1) {
             throw new IllegalArgumentException("the window must be at least 1s, but is " + Amounts.duration(window));
         }
-        var measurements = control.parts().takeMeasurements();
+        var measurements = takeMeasurements();
         var query = measurements.table().require(name, OperatorAction.NAMES, measurements);
         var values = TimeSeries.of(List.of(query), window, measurements)
                 .values()
@@ -401,8 +402,14 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public Map<Metric, Double> metrics() {
-        var measurements = control.parts().takeMeasurements();
+        var measurements = takeMeasurements();
         return Collections.unmodifiableMap(measurements.table().values(measurements));
+    }
+
+    private Measurements takeMeasurements() {
+        var measurements = control.parts().takeMeasurements();
+        measurements.disks().replayAllVariants(); // the caller may compare any metric with a bound
+        return measurements;
     }
 
     @Override

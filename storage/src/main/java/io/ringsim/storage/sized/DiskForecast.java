@@ -8,17 +8,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /**
  * A forecast of the peak disk use in a ring. The peak depends on the sizes of the initial SSTables, which are often
- * unknown. The forecast therefore replays each disk's {@link DiskJournal} under every variant of the {@link
+ * unknown. The forecast therefore replays each disk's {@link DiskJournal} under the variants of the {@link
  * TableLayout}, and reports the range of the peaks. Under strategies other than STCS, the replays omit the copies of
  * rewrites, and the top of the range adds an upper bound for them. Reading the forecast does not change the simulation.
- * Not thread-safe.
+ *
+ * <p>With many tables, the replays can cost more than the simulation. The forecast then samples the variants, unless a
+ * disk has a capacity or the peak is {@linkplain #replayAllVariants compared with a bound}. Not thread-safe.
  */
 public final class DiskForecast {
     /** The number of disks that are replayed: those that are most likely to reach the peak. */
     private static final int DISKS_MAX = 16;
+
+    /** The variants are sampled if more tables than this have an uncertain layout. */
+    private static final int FEW_TABLES_MAX = 16;
+
+    /** A sample has one of this many variants. */
+    private static final int SAMPLE_STRIDE = 4;
+
+    private static final List<Integer> ALL_VARIANTS =
+            IntStream.range(0, TableLayout.VARIANTS).boxed().toList();
 
     /**
      * The usage of one disk at one time. The usage exceeds the capacity if an operation would run out of space.
@@ -82,7 +95,30 @@ public final class DiskForecast {
 
     private final List<DiskJournal> journals = new ArrayList<>();
 
-    DiskForecast() {}
+    private List<Integer> variants;
+
+    DiskForecast(List<TableLayout> tables) {
+        var uncertain = tables.stream().filter(TableLayout::isUncertain).toList();
+        this.variants = uncertain.size() > FEW_TABLES_MAX ? sampleVariants(uncertain) : ALL_VARIANTS;
+    }
+
+    /** Returns variants with evenly spread flush sizes of the largest table, which affects the peak the most. */
+    private static List<Integer> sampleVariants(List<TableLayout> tables) {
+        var largest = Collections.max(tables, Comparator.comparingLong(TableLayout::highestLoad));
+        return ALL_VARIANTS.stream()
+                .sorted(Comparator.comparingDouble(largest::flushBytes))
+                .gather(Gatherers.windowFixed(SAMPLE_STRIDE))
+                .map(similar -> similar.get(SAMPLE_STRIDE / 2))
+                .toList();
+    }
+
+    /** Makes all later results cover every variant. Call this before a result is compared with a bound. */
+    public void replayAllVariants() {
+        if (variants.size() < ALL_VARIANTS.size()) {
+            variants = ALL_VARIANTS;
+            cachedRanges.clear();
+        }
+    }
 
     void add(DiskJournal journal) {
         journals.add(journal);
@@ -133,7 +169,7 @@ public final class DiskForecast {
             if (!journal.node().equals(peak.node) || !journal.isReplayed()) {
                 continue;
             }
-            for (int variant = 0; variant < TableLayout.VARIANTS; variant++) {
+            for (int variant : variants) {
                 var levels = journal.levels(variant);
                 if (containsPeak(levels, peak)) {
                     return levels.stream()
@@ -165,7 +201,7 @@ public final class DiskForecast {
         var peaks = new ArrayList<Level>();
         var required = new ArrayList<Level>();
         var highs = new ArrayList<Level>();
-        for (int variant = 0; variant < TableLayout.VARIANTS; variant++) {
+        for (int variant : variants) {
             var levels = new ArrayList<Level>();
             for (var journal : candidates) {
                 for (var interval : intervals) {

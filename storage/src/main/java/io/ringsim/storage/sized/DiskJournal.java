@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * The history of the changes to one disk's tables whose {@link TableLayout} is uncertain. The journal replays this
- * history under each variant of the layout, to find the disk usage that the variant would have caused. Replays run only
+ * history under variants of the layout, to find the disk usage that the variant would have caused. Replays run only
  * when {@link #levels} is called. Not thread-safe.
  */
 final class DiskJournal {
@@ -49,6 +49,8 @@ final class DiskJournal {
         private final List<Level> levels;
         private Entry latest;
         private long nanos;
+        private int appliedEntries;
+        private List<Level> projection = List.of();
 
         private Replay(int variant, SizedFiles files, List<Level> levels, Entry latest) {
             this.variant = variant;
@@ -56,6 +58,16 @@ final class DiskJournal {
             this.levels = levels;
             this.latest = latest;
             this.nanos = latest.nanos;
+        }
+
+        /** Applies the new entries, and returns the {@linkplain #projectLevels projected levels}. */
+        private List<Level> catchUp() {
+            if (appliedEntries < entries.size()) {
+                entries.subList(appliedEntries, entries.size()).forEach(this::apply);
+                appliedEntries = entries.size();
+                projection = projectLevels();
+            }
+            return projection;
         }
 
         private void apply(Entry entry) {
@@ -127,17 +139,13 @@ final class DiskJournal {
     private final SizedStore initial;
     private final long capacity;
 
-    /** The entries that have not been replayed yet. */
     private final List<Entry> entries = new ArrayList<>();
 
-    /** One replay for each variant, or none before the first read. */
-    private final List<Replay> replays = new ArrayList<>();
+    /** The replay of each variant that has been read. */
+    private final Map<Integer, Replay> replays = new TreeMap<>();
 
     /** The background writes since the last entry. */
     private SortedMap<TableId, SizedData> writes = new TreeMap<>();
-
-    /** The result of {@link #levels} for each variant. */
-    private List<List<Level>> projections = List.of();
 
     /** The total size of the data that was written, streamed or cleaned up. While it is 0, no rewrite can have run. */
     private long changedBytes;
@@ -223,17 +231,10 @@ final class DiskJournal {
 
     /** Returns the use of the disk under a variant, in time order, until no compaction is left. */
     List<Level> levels(int variant) {
-        if (!entries.isEmpty()) {
-            for (int next = replays.size(); next < TableLayout.VARIANTS; next++) {
-                replays.add(new Replay(next, initialFiles(next), new ArrayList<>(), entries.get(0)));
-            }
-            for (var replay : replays) {
-                entries.forEach(replay::apply);
-            }
-            entries.clear();
-            projections = replays.stream().map(Replay::projectLevels).toList();
-        }
-        return projections.get(variant);
+        return replays.computeIfAbsent(
+                        variant,
+                        any -> new Replay(variant, initialFiles(variant), new ArrayList<>(), entries.getFirst()))
+                .catchUp();
     }
 
     private SizedFiles initialFiles(int variant) {

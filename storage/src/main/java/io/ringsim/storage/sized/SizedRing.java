@@ -29,12 +29,13 @@ public final class SizedRing {
     /** The selected files that may keep their levels. The header of a streamed file has no place for that. */
     private final Set<FileIdentity> leveledFiles = new HashSet<>();
 
-    private final DiskForecast forecast = new DiskForecast();
+    private final DiskForecast forecast;
     private Runnable flush = () -> {};
 
     public SizedRing(List<TableLayout> tables) {
         tables.stream().sorted(Comparator.comparing(TableLayout::id)).forEach(table -> layouts.put(table.id(), table));
         this.hasUnknownSizes = tables.stream().anyMatch(table -> table.sizes() != Sizes.KNOWN);
+        this.forecast = new DiskForecast(tables);
     }
 
     /**
@@ -51,6 +52,9 @@ public final class SizedRing {
         }
         expiries.forEach(disk::expire);
         forecast.add(journal);
+        if (settings.capacity() != Long.MAX_VALUE) {
+            forecast.replayAllVariants();
+        }
         return disk;
     }
 

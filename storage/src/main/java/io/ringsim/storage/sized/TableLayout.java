@@ -146,6 +146,15 @@ public final class TableLayout {
         return sizes == Sizes.UNCERTAIN;
     }
 
+    /** Returns the bytes of the table on its fullest initial member. */
+    long highestLoad() {
+        return loadStatistics.getMax();
+    }
+
+    double flushBytes(int variant) {
+        return flushSizes.get(variant);
+    }
+
     Sizes sizes() {
         return sizes;
     }

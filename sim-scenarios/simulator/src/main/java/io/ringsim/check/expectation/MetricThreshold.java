@@ -298,6 +298,7 @@ public record MetricThreshold(
      */
     private Finding evaluate(Observations run, Measurements measurements, String suffix) {
         var query = query(measurements.table());
+        query.prepareForBound(measurements);
         var reading = worstReading(query, measurements);
         boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
         boolean isComplete = isOfClients && measurements.declared().series().isEmpty() && run.hasEndedRequests();

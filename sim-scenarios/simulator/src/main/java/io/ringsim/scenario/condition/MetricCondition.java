@@ -131,6 +131,7 @@ public record MetricCondition(
      * operations; and a total, such as {@code streamed}, if {@link #lasting} is zero.
      */
     private Reading readMetric(MetricQuery query, Measurements run) {
+        query.prepareForBound(run);
         boolean isOfRunStepOrOperation = query.row().source().compareTo(MetricTable.Source.OPERATIONS) <= 0;
         boolean isTotal = query.row().growth() == MetricTable.Growth.TOTAL && lasting.isZero();
         boolean isOfWholeRun = window.isEmpty() && (isTotal || isOfRunStepOrOperation);
