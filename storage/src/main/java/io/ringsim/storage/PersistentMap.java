@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +128,21 @@ public final class PersistentMap<K, V> {
             return node;
         }
         return index < before ? nodeAt(node.left, index) : nodeAt(node.right, index - before - 1);
+    }
+
+    /** Returns the number of keys that pass a test, which must hold for a prefix of the keys. */
+    public int countWhile(Predicate<K> isBefore) {
+        int count = 0;
+        var node = root;
+        while (node != null) {
+            if (isBefore.test(node.key())) {
+                count += sizeOf(node.left()) + 1;
+                node = node.right();
+            } else {
+                node = node.left();
+            }
+        }
+        return count;
     }
 
     public int size() {

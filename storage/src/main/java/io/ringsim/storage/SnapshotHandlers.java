@@ -8,6 +8,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -228,12 +229,15 @@ final class SnapshotHandlers {
         }
         files.delete(spec.name()); // the remains of a failed attempt
         var tables = new ArrayList<Snapshots.TableFiles>();
+        var rangesOf = KeyspaceRanges.index(spec.ranges());
         for (var id : tablesOf(spec)) {
             var table = engine.tables().find(id);
             if (table.isPresent()) {
                 table.get()
                         .availability()
-                        .runUnlessDropped(() -> tables.add(link(spec, table.get())), /* fallback= */ false);
+                        .runUnlessDropped(
+                                () -> tables.add(link(spec, table.get(), rangesOf.apply(id.keyspace()))),
+                                /* fallback= */ false);
             }
         }
         var manifest = new Snapshots.Manifest(spec, clock.instant().toEpochMilli(), ttl, tables);
@@ -242,9 +246,9 @@ final class SnapshotHandlers {
         return manifest.bytes();
     }
 
-    private Snapshots.TableFiles link(Snapshots.Spec spec, TableStore table) throws IOException {
-        try (var selection =
-                table.selectAll(KeyspaceRanges.of(table.table().id().keyspace(), spec.ranges()))) {
+    private Snapshots.TableFiles link(Snapshots.Spec spec, TableStore table, List<TokenRange> ranges)
+            throws IOException {
+        try (var selection = table.selectAll(ranges)) {
             var sstables =
                     selection.parts().stream().map(Selection.Part::sstable).toList();
             return files.link(spec.name(), table.table().id(), sstables);

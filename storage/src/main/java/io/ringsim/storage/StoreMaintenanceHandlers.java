@@ -108,7 +108,7 @@ final class StoreMaintenanceHandlers {
         Consumer<Long> clean = flushed -> engine.tables()
                 .cleanup(
                         owned,
-                        nodeRecord.get().metadata()::unfilledRanges,
+                        nodeRecord.get().metadata().unfilledRanges(),
                         () -> cleanupStopCount.get() > stopsBefore,
                         reply);
         var keyspaces = List.copyOf(owned.keySet());

@@ -12,11 +12,13 @@ import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /**
  * The ranges that a store temporarily does not serve, because of a {@link Maintenance.Suspension}.
@@ -47,10 +49,12 @@ public final class SuspendedRanges {
             return new Entry(command, keyspace, ranges, newState);
         }
 
-        /** Returns this entry without the ranges of a successful command, if this entry's own command has failed. */
-        Entry subtractIfFailed(Entry succeeded) {
-            boolean isAffected = state == State.FAILED && keyspace.equals(succeeded.keyspace);
-            return isAffected ? new Entry(command, keyspace, ranges.minus(succeeded.ranges), state) : this;
+        /** Returns this entry without the ranges of the successful commands, if this entry's own command has failed. */
+        Entry subtractIfFailed(Map<String, Coverage> succeededByKeyspace) {
+            var succeeded = succeededByKeyspace.get(keyspace);
+            return state == State.FAILED && succeeded != null
+                    ? new Entry(command, keyspace, ranges.minus(succeeded), state)
+                    : this;
         }
 
         boolean overlaps(String otherKeyspace, Coverage requested) {
@@ -211,10 +215,9 @@ public final class SuspendedRanges {
 
     /** Suspends the ranges of a command, and marks the streams with sealed files in a suspended range as stale. */
     private synchronized void suspend(Maintenance.Suspension command) {
-        for (var keyspaceRanges : command.ranges()) {
-            entries.add(
-                    new Entry(command, keyspaceRanges.keyspace(), Coverage.of(keyspaceRanges.ranges()), State.RUNNING));
-        }
+        entries.addAll(command.ranges().stream()
+                .map(ranges -> new Entry(command, ranges.keyspace(), Coverage.of(ranges.ranges()), State.RUNNING))
+                .toList());
         sealedRanges.forEach((id, ranges) -> {
             if (overlaps(id.table().keyspace(), ranges)) {
                 staleStreams.add(id);
@@ -238,11 +241,10 @@ public final class SuspendedRanges {
      * resends the deferred requests to the store.
      */
     private synchronized void resumeRanges() {
-        for (var succeeded : entries) {
-            if (succeeded.state() == State.SUCCEEDED) {
-                entries.replaceAll(entry -> entry.subtractIfFailed(succeeded));
-            }
-        }
+        var succeeded = entries.stream()
+                .filter(entry -> entry.state() == State.SUCCEEDED)
+                .collect(Collectors.toMap(Entry::keyspace, Entry::ranges, Coverage::union));
+        entries.replaceAll(entry -> entry.subtractIfFailed(succeeded));
         entries.removeIf(
                 entry -> entry.state() == State.SUCCEEDED || entry.ranges().isEmpty());
         resendWaitingRequests();

@@ -2,6 +2,7 @@ package io.ringsim.metadata;
 
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Keyspaces;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.schema.Definition;
@@ -125,7 +126,8 @@ public record ClusterMetadata(
 
     /** Returns the keyspaces of the schema. */
     public List<Keyspace> keyspaces() {
-        return schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
+        return Keyspaces.copyOf(
+                schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList());
     }
 
     /** Returns a copy in which the node departs at the next epoch. The node loses its vote, unless it is the only voter. */

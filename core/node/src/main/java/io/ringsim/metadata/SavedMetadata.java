@@ -9,6 +9,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.Schema;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A node's durable part of the metadata log.
@@ -153,10 +154,9 @@ public record SavedMetadata(
         return new SavedMetadata(incarnation, committed, vote, suspended, retained, unfilled, List.copyOf(ranges));
     }
 
-    /** Returns the ranges of a keyspace whose old copy a cleanup must keep, normalised. */
-    public List<TokenRange> unfilledRanges(String keyspace) {
-        return KeyspaceRanges.of(
-                keyspace, unfilled.stream().map(Unfilled::ranges).toList());
+    /** Returns a function from a keyspace to its unfilled ranges. */
+    public Function<String, List<TokenRange>> unfilledRanges() {
+        return KeyspaceRanges.index(unfilled.stream().map(Unfilled::ranges).toList());
     }
 
     /** Returns whether the log shows that this node has finished streaming for a join with the given tokens. */

@@ -5,6 +5,7 @@ import io.ringsim.metadata.ReplicationChange;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Keyspaces;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
@@ -42,6 +43,11 @@ public record RingKnowledge(
         List<Keyspace> keyspaces,
         SortedMap<NodeId, Long> loads,
         @API(status = API.Status.INTERNAL) Optional<RingTopology> topology) {
+    /** Creates the snapshot with an immutable copy of the keyspaces. */
+    public RingKnowledge {
+        keyspaces = Keyspaces.copyOf(keyspaces);
+    }
+
     /** {@return the initial state of a node, with no live peers and no keyspaces, before ring discovery} */
     public static RingKnowledge initial(RingView view) {
         return new RingKnowledge(
@@ -99,9 +105,7 @@ public record RingKnowledge(
     /** {@return the keyspace of that name, if it exists} */
     @API(status = API.Status.INTERNAL)
     public Optional<Keyspace> keyspace(String name) {
-        return keyspaces.stream()
-                .filter(keyspace -> keyspace.name().equals(name))
-                .findFirst();
+        return Keyspaces.copyOf(keyspaces).find(name);
     }
 
     /** {@return whether the log shows that a member's data will not return: it is being removed, or refills an empty disk} */

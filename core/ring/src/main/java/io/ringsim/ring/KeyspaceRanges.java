@@ -1,6 +1,8 @@
 package io.ringsim.ring;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** Token ranges that apply to all tables of a keyspace. Immutable. */
@@ -17,6 +19,12 @@ public record KeyspaceRanges(String keyspace, List<TokenRange> ranges) {
                 .map(keyspace -> new KeyspaceRanges(
                         keyspace.name(), List.copyOf(keyspace.replication().rangesOf(ring, node))))
                 .toList();
+    }
+
+    /** {@return a function that answers as {@link #of} does, without a scan of all elements for each keyspace} */
+    public static Function<String, List<TokenRange>> index(List<KeyspaceRanges> elements) {
+        var byKeyspace = elements.stream().collect(Collectors.groupingBy(KeyspaceRanges::keyspace));
+        return keyspace -> of(keyspace, byKeyspace.getOrDefault(keyspace, List.of()));
     }
 
     /** {@return the ranges of one keyspace among the elements, normalised} */

@@ -6,6 +6,7 @@ import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Keyspaces;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
@@ -26,14 +27,14 @@ import java.util.TreeSet;
 /** A ring with its keyspaces and dead nodes. Derived values are computed on first use. Not thread-safe. */
 public final class Topology {
     private final TokenRing ring;
-    private final List<Keyspace> keyspaces;
+    private final Keyspaces keyspaces;
     private final SortedSet<NodeId> down;
     private final Map<ReplicationStrategy, SortedMap<NodeId, Double>> ownership = new LinkedHashMap<>();
     private final Map<ReplicationStrategy, Availability> availability = new LinkedHashMap<>();
 
     public Topology(TokenRing ring, List<Keyspace> keyspaces, Collection<NodeId> down) {
         this.ring = ring;
-        this.keyspaces = List.copyOf(keyspaces);
+        this.keyspaces = Keyspaces.copyOf(keyspaces);
         this.down = Collections.unmodifiableSortedSet(new TreeSet<>(down));
     }
 
@@ -139,23 +140,19 @@ public final class Topology {
     /** Returns the nodes that replicate some range of a keyspace. */
     public List<NodeId> replicasOf(String keyspace) {
         var nodes = new ArrayList<NodeId>();
-        for (var candidate : keyspaces) {
-            if (candidate.name().equals(keyspace)) {
-                nodes.addAll(ring.nodes());
-                nodes.removeIf(node -> ownership(candidate).getOrDefault(node, 0.0) == 0);
-            }
-        }
+        keyspaces.find(keyspace).ifPresent(found -> {
+            nodes.addAll(ring.nodes());
+            nodes.removeIf(node -> ownership(found).getOrDefault(node, 0.0) == 0);
+        });
         return nodes;
     }
 
     /** Returns the replicas of a token, or none if the keyspace is unknown. */
     public List<NodeId> replicas(String keyspace, Token token) {
-        for (var candidate : keyspaces) {
-            if (candidate.name().equals(keyspace)) {
-                return candidate.replication().replicas(ring, token);
-            }
-        }
-        return List.of();
+        return keyspaces
+                .find(keyspace)
+                .map(found -> found.replication().replicas(ring, token))
+                .orElse(List.of());
     }
 
     /** Returns the nodes that lose a range of a user keyspace when this topology changes into the later one. */

@@ -6,6 +6,7 @@ import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Keyspaces;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
@@ -73,6 +74,7 @@ final class ByteConservation {
     private final Map<NodeId, SizedStore> initialStores;
     private final TokenRing initialRing;
     private final TokenRing members;
+    private final Keyspaces currentKeyspaces;
     private final boolean mayHaveDuplicates;
 
     /** The tokens of the initial and the current ring. */
@@ -84,6 +86,7 @@ final class ByteConservation {
     private ByteConservation(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initialStores) {
         this.ring = ring;
         this.members = members;
+        this.currentKeyspaces = Keyspaces.copyOf(ring.keyspaces());
         this.initialStores = initialStores;
         this.initialRing = ring.design().ring();
         this.mayHaveDuplicates = mayStreamRangeTwice(ring);
@@ -221,10 +224,7 @@ final class ByteConservation {
      */
     private Predicate<Token> partlyCleanedTokens(NodeId node, String keyspaceName) {
         boolean isCleanupUnfinished = hasUnfinishedCleanup(node);
-        var currentReplication = ring.keyspaces().stream()
-                .filter(keyspace -> keyspace.name().equals(keyspaceName))
-                .findFirst()
-                .map(Keyspace::replication);
+        var currentReplication = currentKeyspaces.find(keyspaceName).map(Keyspace::replication);
         return token -> isCleanupUnfinished && !isReplica(node, token, currentReplication);
     }
 

@@ -57,10 +57,13 @@ final class ChangeAssertions implements RingObserver {
      *
      * @param epoch the epoch of the change's latest step
      * @param keyspaces the names of the keyspaces that have existed ever since the change started
-     * @param streamed the transfers that have completed so far
+     * @param streamed the transfers that have completed so far, by keyspace
      */
     private record Change(
-            NodePlacement placement, long epoch, Set<String> keyspaces, List<CompletedTransfer> streamed) {}
+            NodePlacement placement,
+            long epoch,
+            Set<String> keyspaces,
+            Map<String, List<CompletedTransfer>> streamed) {}
 
     /** A replica, and the node that changes the ring and has sent a barrier to that replica. */
     private record BarrierPeers(NodeId replica, NodeId mover) {}
@@ -125,7 +128,7 @@ final class ChangeAssertions implements RingObserver {
         var keyspaces = entry.keyspaces().stream().map(Keyspace::name).toList();
         for (var change : List.copyOf(pendingChanges.values())) {
             advance(change, previous, previousView, entry);
-            change.keyspaces().retainAll(keyspaces);
+            change.keyspaces().retainAll(new TreeSet<>(keyspaces));
         }
         if (changesRing(previous, entry)) {
             lastRingChangeEpoch = entry.epoch();
@@ -163,8 +166,7 @@ final class ChangeAssertions implements RingObserver {
             boolean isNew = !pendingChanges.containsKey(node)
                     && !previous.topology().placements().contains(started);
             if (isRunByNode && isNew) {
-                pendingChanges.put(
-                        node, new Change(started, entry.epoch(), new TreeSet<>(keyspaces), new ArrayList<>()));
+                pendingChanges.put(node, new Change(started, entry.epoch(), new TreeSet<>(keyspaces), new TreeMap<>()));
                 boolean wasRefused = refusedGenerations.getOrDefault(node, -1)
                         == started.state().generation();
                 Assertion.REFUSED_CHANGE_NOT_IN_LOG.check(
@@ -240,11 +242,9 @@ final class ChangeAssertions implements RingObserver {
      */
     private static boolean hasStreamed(Change change, Keyspace keyspace, ReplicaChange replicaChange, NodeId gaining) {
         var received = new ArrayList<TokenRange>();
-        for (var streamed : change.streamed()) {
+        for (var streamed : change.streamed().getOrDefault(keyspace.name(), List.of())) {
             var transfer = streamed.transfer();
-            boolean isToGainingNode =
-                    transfer.to().equals(gaining) && transfer.keyspace().equals(keyspace.name());
-            if (isToGainingNode
+            if (transfer.to().equals(gaining)
                     && wasPlannedFor(
                             streamed,
                             keyspace,
@@ -308,7 +308,9 @@ final class ChangeAssertions implements RingObserver {
             var planned = knowledgeAtLastStep.getOrDefault(node, state.knowledge());
             session.result()
                     .done()
-                    .forEach(transfer -> change.streamed().add(new CompletedTransfer(transfer, planned)));
+                    .forEach(transfer -> change.streamed()
+                            .computeIfAbsent(transfer.keyspace(), any -> new ArrayList<>())
+                            .add(new CompletedTransfer(transfer, planned)));
         }
     }
 

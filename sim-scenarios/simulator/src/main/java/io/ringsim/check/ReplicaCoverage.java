@@ -12,6 +12,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -84,8 +85,10 @@ final class ReplicaCoverage {
             Predicate<NodeId> isChecked,
             DataLocator.DiskCheck check) {
         var tally = new CheckTally();
+        var tablesWithData = ring.design().tablesWithData();
+        var damage = new HashMap<NodeId, Optional<String>>();
         for (var keyspace : keyspaces) {
-            var tables = ring.design().tablesWithData(keyspace.name());
+            var tables = tablesWithData.getOrDefault(keyspace.name(), List.of());
             var ranges = PlacementCheck.rangesByNode(keyspace, members);
             for (var node : members.nodes().stream().filter(isChecked).toList()) {
                 var owned = Coverage.of(ranges.getOrDefault(node, List.of()));
@@ -93,7 +96,8 @@ final class ReplicaCoverage {
                 tables.forEach(table -> check.findViolation(
                                 new DataLocator(ring, members, keyspace.replication(), table), node, owned)
                         .ifPresent(tally::addViolation));
-                if (ring.damageOf(ring.node(node)).isPresent()) {
+                if (damage.computeIfAbsent(node, any -> ring.damageOf(ring.node(node)))
+                        .isPresent()) {
                     tally.skip(node + " has a corrupt table");
                 } else {
                     tally.addExamined(tables.size());

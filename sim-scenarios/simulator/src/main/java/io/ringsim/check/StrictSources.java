@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Checks consistent range movement: a joining node must stream each range from the replica that loses the range. That
@@ -137,11 +138,9 @@ public final class StrictSources implements RingObserver {
         var oldPlacement = NaiveReplicas.forRing(before);
         var newPlacement = NaiveReplicas.forRing(after);
         var tally = new CheckTally();
+        var byKeyspace = transfers.stream().collect(Collectors.groupingBy(Transfer::keyspace));
         for (var keyspace : keyspaces) {
-            for (var transfer : transfers) {
-                if (!transfer.keyspace().equals(keyspace.name())) {
-                    continue;
-                }
+            for (var transfer : byKeyspace.getOrDefault(keyspace.name(), List.of())) {
                 var losingReplicas = new ArrayList<>(oldPlacement.replicas(
                         keyspace.replication(), transfer.range().right()));
                 var exemption = StreamRules.excuseAnySource(

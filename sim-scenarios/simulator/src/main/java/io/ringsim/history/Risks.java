@@ -274,9 +274,9 @@ public final class Risks {
                         .forEach(warning -> warnings.add(warning.withSeverity(after.rackSkew())));
             }
         }
-        var oldBalances = before.balance();
+        var oldBalances = before.balance().stream().collect(Collectors.groupingBy(Balance::keyspace));
         for (var balance : after.balance()) {
-            for (var oldBalance : oldBalances) {
+            for (var oldBalance : oldBalances.getOrDefault(balance.keyspace(), List.of())) {
                 ofGrownShare(oldBalance, balance).ifPresent(warnings::add);
             }
         }
@@ -285,9 +285,7 @@ public final class Risks {
 
     /** Returns a warning if both balances are of the same keyspace and datacenter, and the largest share has grown much. */
     private static Optional<Warning> ofGrownShare(Balance before, Balance after) {
-        boolean isSameSubject = before.keyspace().equals(after.keyspace())
-                && before.datacenter().equals(after.datacenter());
-        if (!isSameSubject || !hasLargestShareGrown(before, after)) {
+        if (!before.datacenter().equals(after.datacenter()) || !hasLargestShareGrown(before, after)) {
             return Optional.empty();
         }
         var subject = after.keyspace() + " in " + after.datacenter();

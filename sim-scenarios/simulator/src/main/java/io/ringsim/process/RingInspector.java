@@ -155,12 +155,11 @@ public interface RingInspector {
         var minimum = design().partitioner().minimum();
         var state = peekState(node).filter(known -> known.ring().isMember(node.id()));
         return node.disk()
-                .damage(name -> state.stream()
-                        .flatMap(known -> known.keyspaces().stream())
-                        .filter(keyspace -> keyspace.name().equals(name))
-                        .map(keyspace -> keyspace.replication()
+                .damage(name -> state.flatMap(known -> known.schema().keyspace(name))
+                        .map(definition -> definition
+                                .keyspace()
+                                .replication()
                                 .rangesOf(state.orElseThrow().ring(), node.id()))
-                        .findFirst()
                         .orElse(List.of(new TokenRange(minimum, minimum))));
     }
 

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlacementLog {
     private final RingInspector ring;
+    private final Map<String, List<TableId>> tablesWithData;
     private final Gauges gauges;
     private final boolean hasWrites;
 
@@ -96,6 +97,7 @@ final class PlacementLog {
 
     PlacementLog(RingInspector ring, Gauges gauges) {
         this.ring = ring;
+        this.tablesWithData = ring.design().tablesWithData();
         this.gauges = gauges;
         this.hasWrites = ring.design().tables().stream()
                 .anyMatch(table -> table.traffic().writes().peak() > 0);
@@ -205,7 +207,7 @@ final class PlacementLog {
     private boolean recordMissingRanges(NodeInspector node, ReplicaSet set, TokenRing tokenRing) {
         boolean lacksData = false;
         var ranges = Coverage.of(set.ranges());
-        for (var table : ring.design().tablesWithData(set.keyspace().name())) {
+        for (var table : tablesWithData.getOrDefault(set.keyspace().name(), List.of())) {
             var locator = new DataLocator(ring, tokenRing, set.keyspace().replication(), table);
             if (locator.lacksData(node.id(), ranges)) {
                 lacksData = true;

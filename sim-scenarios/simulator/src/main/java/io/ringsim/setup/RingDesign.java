@@ -6,6 +6,7 @@ import io.ringsim.data.TableOptions;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Keyspaces;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -26,8 +27,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -161,7 +164,7 @@ public record RingDesign(
     /** Creates a design with immutable copies of the lists. */
     public RingDesign {
         members = List.copyOf(members);
-        keyspaces = List.copyOf(keyspaces);
+        keyspaces = Keyspaces.copyOf(keyspaces);
         tables = List.copyOf(tables);
         rowTables = List.copyOf(rowTables);
     }
@@ -173,11 +176,7 @@ public record RingDesign(
 
     /** Returns the initial replication of a keyspace, which must exist. */
     public ReplicationStrategy replicationOf(String keyspace) {
-        return keyspaces.stream()
-                .filter(candidate -> candidate.name().equals(keyspace))
-                .findFirst()
-                .orElseThrow()
-                .replication();
+        return Keyspaces.copyOf(keyspaces).find(keyspace).orElseThrow().replication();
     }
 
     /** {@return whether any table stores real rows} */
@@ -244,13 +243,12 @@ public record RingDesign(
                         .toList());
     }
 
-    /** {@return the tables of a keyspace that have real rows, or any bytes on a member} */
-    public List<TableId> tablesWithData(String keyspace) {
+    /** {@return the tables that start with data, by keyspace} A keyspace without such tables has no entry. */
+    public Map<String, List<TableId>> tablesWithData() {
         var sized =
                 tables.stream().filter(table -> table.bytes().values().stream().anyMatch(bytes -> bytes != 0));
         return Stream.concat(sized.map(Table::id), rowTables.stream().map(RowTable::id))
-                .filter(table -> table.keyspace().equals(keyspace))
-                .toList();
+                .collect(Collectors.groupingBy(TableId::keyspace));
     }
 
     /** {@return the bytes that the size-only tables and their snapshots take on a node at the start} */

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -168,8 +169,9 @@ public final class Tables {
     }
 
     private List<TableStore> inKeyspaces(Collection<String> keyspaces) {
+        var selected = new HashSet<>(keyspaces);
         return stores.values().stream()
-                .filter(table -> keyspaces.contains(table.table().id().keyspace()))
+                .filter(table -> selected.contains(table.table().id().keyspace()))
                 .toList();
     }
 
@@ -301,25 +303,27 @@ public final class Tables {
      * caller must hold back later writes to the ranges.
      */
     public void setAside(List<KeyspaceRanges> ranges, Io.Outcome<? super Long> then) {
+        var rangesOf = KeyspaceRanges.index(ranges);
         Consumer<List<TableStore>> setAside = tables -> SequentialTableRunner.run(
-                tables, (table, next) -> table.setAside(rangesOf(table, ranges), ignoringDrop(table, next)), then);
+                tables,
+                (table, next) ->
+                        table.setAside(rangesOf.apply(table.table().id().keyspace()), ignoringDrop(table, next)),
+                then);
         context.io().runAfter(context.writes().issue(), () -> tablesIn(ranges), Io.Outcome.of(setAside, then::failed));
     }
 
     /** Makes the old copies of the ranges live again. */
     public void restore(List<KeyspaceRanges> ranges, Io.Outcome<? super Long> then) {
+        var rangesOf = KeyspaceRanges.index(ranges);
         SequentialTableRunner.run(
                 tablesIn(ranges),
-                (table, next) -> table.restore(rangesOf(table, ranges), ignoringDrop(table, next)),
+                (table, next) ->
+                        table.restore(rangesOf.apply(table.table().id().keyspace()), ignoringDrop(table, next)),
                 then);
     }
 
     private List<TableStore> tablesIn(List<KeyspaceRanges> ranges) {
         return inKeyspaces(ranges.stream().map(KeyspaceRanges::keyspace).toList());
-    }
-
-    private static List<TokenRange> rangesOf(TableStore table, List<KeyspaceRanges> ranges) {
-        return KeyspaceRanges.of(table.table().id().keyspace(), ranges);
     }
 
     /** Returns a callback that treats a failure as success if the table has been dropped, since it has no data then. */

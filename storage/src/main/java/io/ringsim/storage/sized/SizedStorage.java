@@ -426,8 +426,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private Behavior<LocalStore.Command> onCleanup(Maintenance.Cleanup cleanup) {
         onStopCleanup();
+        var unfilledRanges = disk.record().metadata().unfilledRanges();
         for (var owned : cleanup.owned()) {
-            var unfilled = Coverage.of(disk.record().metadata().unfilledRanges(owned.keyspace()));
+            var unfilled = Coverage.of(unfilledRanges.apply(owned.keyspace()));
             for (var table : disk.store().tablesOf(owned.keyspace())) {
                 disk.reduceSetAsideData(table.id(), copy -> copy.within(unfilled));
             }
@@ -440,8 +441,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private Behavior<LocalStore.Command> onSetAside(Maintenance.SetAside command) {
         disk.ring().flush();
         boolean hasChanged = false;
+        var rangesOf = KeyspaceRanges.index(command.ranges());
         for (var table : disk.store().tables()) {
-            var ranges = Coverage.of(KeyspaceRanges.of(table.id().keyspace(), command.ranges()));
+            var ranges = Coverage.of(rangesOf.apply(table.id().keyspace()));
             if (table.bytesIn(ranges) > 0) {
                 disk.setAside(table.id(), ranges);
                 hasChanged = true;

@@ -38,9 +38,9 @@ public final class SizedStore {
     }
 
     public List<SizedTable> tablesOf(String keyspace) {
-        return tables().stream()
-                .filter(table -> table.id().keyspace().equals(keyspace))
-                .toList();
+        int from = tables.countWhile(table -> table.keyspace().compareTo(keyspace) < 0);
+        int to = tables.countWhile(table -> table.keyspace().compareTo(keyspace) <= 0);
+        return tables.values().subList(from, to);
     }
 
     public long bytes() {

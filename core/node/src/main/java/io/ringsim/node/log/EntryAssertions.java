@@ -84,9 +84,9 @@ final class EntryAssertions {
     }
 
     private static boolean haveSameReplicas(ClusterMetadata base, ClusterMetadata next, RingView emptyView) {
+        var nextKeyspaces = next.keyspaces();
         for (var keyspace : base.keyspaces()) {
-            if (next.schema().keyspace(keyspace.name()).isPresent()
-                    && !next.keyspaces().contains(keyspace)) {
+            if (next.schema().keyspace(keyspace.name()).isPresent() && !nextKeyspaces.contains(keyspace)) {
                 return false;
             }
         }

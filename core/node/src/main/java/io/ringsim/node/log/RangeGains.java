@@ -59,9 +59,10 @@ final class RangeGains {
                         && departure.incomplete().contains(self));
         var ring = change.view().ring();
         var unfetched = new ArrayList<KeyspaceRanges>();
+        var keyspacesBefore = hasMissedFetch ? change.before().keyspaces() : List.<Keyspace>of();
         for (var keyspace : hasMissedFetch ? change.entry().keyspaces() : List.<Keyspace>of()) {
             // The node cannot know who has replicated the ranges of any other keyspace while it was down.
-            boolean isKnown = change.before().keyspaces().contains(keyspace);
+            boolean isKnown = keyspacesBefore.contains(keyspace);
             var held =
                     isKnown ? keyspace.replication().rangesOf(change.oldView().ring(), self) : List.<TokenRange>of();
             var shared = keyspace.replication().rangesOf(ring, self).stream()

@@ -190,10 +190,11 @@ final class RegainedRanges {
 
     /** Compacts the old copies of each keyspace in which a range is no longer unfilled. */
     private void compactFilledKeyspaces(ClusterMetadata entry, SavedMetadata before) {
+        var unfilledBefore = before.unfilledRanges();
+        var unfilledNow = local.metadata().unfilledRanges();
         for (var keyspace : entry.keyspaces()) {
             var name = keyspace.name();
-            var filled = TokenRange.difference(
-                    before.unfilledRanges(name), local.metadata().unfilledRanges(name));
+            var filled = TokenRange.difference(unfilledBefore.apply(name), unfilledNow.apply(name));
             if (!filled.isEmpty()) {
                 setup.store().tell(new Maintenance.CompactOldCopies(name));
             }
@@ -207,7 +208,8 @@ final class RegainedRanges {
     void onFilled(MetadataMessage.Filled filled) {
         var keyspace = filled.ranges().keyspace();
         var newlyFilled = unfilled.remove(filled.ranges(), sources -> !Collections.disjoint(sources, filled.sources()));
-        if (!newlyFilled.isEmpty() && local.metadata().unfilledRanges(keyspace).isEmpty()) {
+        if (!newlyFilled.isEmpty()
+                && local.metadata().unfilledRanges().apply(keyspace).isEmpty()) {
             setup.store().tell(new Maintenance.CompactOldCopies(keyspace));
         }
     }
@@ -220,14 +222,13 @@ final class RegainedRanges {
 
     /** Begins to set aside the old copy of the gained ranges that have a source, and are not retained. */
     private void maybeSetAside(List<Unfilled> gains, ClusterMetadata entry) {
-        var retained = retainedCopies.unexpiredCopies(entry).stream()
+        var retained = KeyspaceRanges.index(retainedCopies.unexpiredCopies(entry).stream()
                 .map(SavedMetadata.Retained::ranges)
-                .toList();
+                .toList());
         var outdated = new ArrayList<KeyspaceRanges>();
         for (var gain : gains) {
             if (!gain.sources().isEmpty()) {
-                gain.without(KeyspaceRanges.of(gain.ranges().keyspace(), retained))
-                        .ifPresent(part -> outdated.add(part.ranges()));
+                gain.without(retained.apply(gain.ranges().keyspace())).ifPresent(part -> outdated.add(part.ranges()));
             }
         }
 

@@ -18,6 +18,7 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Maintenance;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,7 +81,7 @@ public record CleanupSteps(OperationContext operation, Steps steps, TopologyOper
     }
 
     private boolean mustStop(RingKnowledge knowledge, List<KeyspaceRanges> rangesAtStart) {
-        return unsafeReason(knowledge).isPresent() || !ownedRanges(knowledge).containsAll(rangesAtStart);
+        return unsafeReason(knowledge).isPresent() || !new HashSet<>(ownedRanges(knowledge)).containsAll(rangesAtStart);
     }
 
     private Behavior<Command> stop(String reason) {
