@@ -3,6 +3,7 @@ package io.ringsim.check;
 import io.ringsim.check.exemption.DiskRules;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.data.Key;
+import io.ringsim.data.TableId;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.hardware.TableRows;
 import io.ringsim.history.RunHistory;
@@ -74,8 +75,14 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
         if (reference.isEmpty()) {
             return RingInvariants.noRunningMember();
         }
+        var declaredTables = ring.design().tablesByKeyspace();
         for (var keyspace : reference.get().keyspaces()) {
-            checkKeyspace(cleanedNodes, keyspace, reference.get(), tally);
+            checkKeyspace(
+                    cleanedNodes,
+                    keyspace,
+                    declaredTables.getOrDefault(keyspace.name(), List.of()),
+                    reference.get(),
+                    tally);
         }
         return tally.result();
     }
@@ -83,9 +90,10 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
     private void checkKeyspace(
             Map<NodeInspector, Optional<Exemption>> cleanedNodes,
             Keyspace keyspace,
+            List<TableId> declaredTables,
             Node.State reference,
             CheckTally tally) {
-        var tables = new TreeSet<>(ring.design().tablesOf(keyspace.name()));
+        var tables = new TreeSet<>(declaredTables);
         reference
                 .schema()
                 .tables(keyspace.name())

@@ -88,7 +88,9 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
 
     private static List<TableId> findTables(RingInspector ring, String text) {
         var design = ring.design();
-        var declaredTables = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
+        var tables = design.tablesByKeyspace();
+        var declaredTables = design.keyspaces().stream()
+                .flatMap(keyspace -> tables.getOrDefault(keyspace.name(), List.of()).stream());
         var allTables = Stream.concat(declaredTables, ring.workloadTables().stream())
                 .distinct()
                 .toList();

@@ -19,6 +19,7 @@ import io.ringsim.storage.sized.TableShape;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
@@ -128,9 +129,10 @@ public final class NodeDisks {
 
     private Contents contentsOf(NodeId member) {
         var ranges = new LinkedHashMap<TableId, Coverage>();
+        var tables = design.tablesByKeyspace();
         for (var keyspace : design.keyspaces()) {
             var ownedRanges = Coverage.of(keyspace.replication().rangesOf(members, member));
-            design.tablesOf(keyspace.name()).stream()
+            tables.getOrDefault(keyspace.name(), List.of()).stream()
                     .filter(rowsByTable::containsKey)
                     .forEach(table -> ranges.put(table, ownedRanges));
         }

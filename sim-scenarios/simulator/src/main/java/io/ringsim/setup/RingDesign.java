@@ -194,15 +194,10 @@ public record RingDesign(
         return members.stream().map(Member::node).limit(SEEDS).toList();
     }
 
-    /**
-     * Returns the tables of a keyspace.
-     *
-     * @return an immutable list in declaration order; empty if the keyspace is unknown
-     */
-    public List<TableId> tablesOf(String keyspace) {
+    /** {@return the tables of each keyspace, in declaration order} A keyspace without tables has no entry. */
+    public Map<String, List<TableId>> tablesByKeyspace() {
         return Stream.concat(tables.stream().map(Table::id), rowTables.stream().map(RowTable::id))
-                .filter(table -> table.keyspace().equals(keyspace))
-                .toList();
+                .collect(Collectors.groupingBy(TableId::keyspace));
     }
 
     /** {@return the schemas of the row tables, as an immutable list in declaration order} */
@@ -220,15 +215,15 @@ public record RingDesign(
         }
         var ring = ring();
         var sizedTables = new ArrayList<>(tables);
+        var byKeyspace = rowTables.stream()
+                .collect(Collectors.groupingBy(table -> table.id().keyspace()));
         for (var keyspace : keyspaces) {
             var shareByNode = ring.ownership(keyspace.replication());
-            for (var table : rowTables) {
-                if (table.id().keyspace().equals(keyspace.name())) {
-                    double tableBytes = table.rows() * table.storedRowBytes();
-                    var bytes = new TreeMap<NodeId, Long>();
-                    shareByNode.forEach((node, share) -> bytes.put(node, Math.round(tableBytes * share)));
-                    sizedTables.add(new Table(table.id(), bytes, ROW_SSTABLES));
-                }
+            for (var table : byKeyspace.getOrDefault(keyspace.name(), List.of())) {
+                double tableBytes = table.rows() * table.storedRowBytes();
+                var bytes = new TreeMap<NodeId, Long>();
+                shareByNode.forEach((node, share) -> bytes.put(node, Math.round(tableBytes * share)));
+                sizedTables.add(new Table(table.id(), bytes, ROW_SSTABLES));
             }
         }
         return sizedTables;
@@ -243,7 +238,7 @@ public record RingDesign(
                         .toList());
     }
 
-    /** {@return the tables that start with data, by keyspace} A keyspace without such tables has no entry. */
+    /** {@return the tables that have real rows or any bytes on a member, by keyspace} A keyspace without such tables has no entry. */
     public Map<String, List<TableId>> tablesWithData() {
         var sized =
                 tables.stream().filter(table -> table.bytes().values().stream().anyMatch(bytes -> bytes != 0));

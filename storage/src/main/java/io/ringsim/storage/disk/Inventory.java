@@ -5,6 +5,7 @@ import io.ringsim.runtime.disk.DiskPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -84,8 +85,11 @@ public final class Inventory {
     }
 
     /** Replaces the entries below a directory. Blocks until a change is durable. */
-    public synchronized void replace(String directory, SortedMap<String, Long> entries) throws IOException {
-        if (disk == null) {
+    public synchronized void replace(String directory, Map<String, Long> entries) throws IOException {
+        // The paths in the directory end before the character that follows '/'.
+        if (disk == null
+                || (isWritten
+                        && versions.subMap(directory + "/", directory + "0").equals(entries))) {
             return;
         }
         var newVersions = new TreeMap<>(versions);

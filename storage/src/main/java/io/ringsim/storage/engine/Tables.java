@@ -19,13 +19,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
  * not served.
  */
 public final class Tables {
+    /** A name that precedes the name of every table. */
+    private static final String FIRST_NAME = "\0";
+
     private static final TableId.Incarnation MAX_INCARNATION =
             new TableId.Incarnation(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
@@ -81,7 +85,7 @@ public final class Tables {
 
     /** Makes the tables purge by the replication in an entry of the metadata log. Without one, all purge by time alone. */
     public void setReplication(ClusterMetadata entry) {
-        var byKeyspace = new TreeMap<String, PurgeBounds.Replication>();
+        var byKeyspace = new HashMap<String, PurgeBounds.Replication>();
         for (var keyspace : entry.keyspaces()) {
             long lossSeconds = entry.history().lastUnstreamedLossSeconds(keyspace.name());
             byKeyspace.put(
@@ -163,7 +167,11 @@ public final class Tables {
 
     /** Returns the tables of a keyspace, excluding dropped tables. */
     public List<TableStore> inKeyspace(String keyspace) {
-        return inKeyspaces(List.of(keyspace)).stream()
+        if (keyspace.isBlank()) {
+            return List.of(); // TableId rejects such a name
+        }
+        return stores.tailMap(new TableId(keyspace, FIRST_NAME)).values().stream()
+                .takeWhile(table -> table.table().id().keyspace().equals(keyspace))
                 .filter(table -> !table.availability().isDropped())
                 .toList();
     }
@@ -177,7 +185,7 @@ public final class Tables {
 
     /** Records in the inventory which table directories have SSTables. */
     void updateInventory(Inventory inventory) throws IOException {
-        var versions = new TreeMap<String, Long>();
+        var versions = new LinkedHashMap<String, Long>();
         stores.forEach((id, store) ->
                 store.version().ifPresent(version -> versions.put(TableDirectories.pathOf(id), version)));
         inventory.replace(TableDirectories.ROOT, versions);

@@ -274,8 +274,8 @@ public final class MembershipChecks implements RingObserver {
             rules.exceededDetectionTime(observer, peer, view.knownSince(peer), now)
                     .ifPresent(detectionTime -> reportLateDetection(observer, peer, detectionTime));
         } else if (!view.status(peer).isDead()
-                && !isDisplaced(peer)
-                && rules.mustBeUp(observer, peer, view.knownSince(peer), now)) {
+                && rules.mustBeUp(observer, peer, view.knownSince(peer), now)
+                && !isDisplaced(peer)) {
             reportWrongDownMark(observer, peer, downSince);
         }
     }
