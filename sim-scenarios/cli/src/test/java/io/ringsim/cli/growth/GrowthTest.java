@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.runtime.OtherJvm;
 import io.ringsim.storage.table.SizeTiered;
 import java.io.IOException;
@@ -21,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the work of each operation at two sizes, as {@link CountingAgent} counts it: with few and many nodes, tables,
- * SSTables or rows. It measures no time.
+ * Compares the work of each operation at two sizes, as {@link CountingAgent} counts it: with few and many nodes,
+ * keyspaces, tables, SSTables or rows. It measures no time.
  */
 @Tag("full")
 class GrowthTest {
@@ -34,7 +36,7 @@ class GrowthTest {
     /** Linear work grows about 4 times, and quadratic work 16 times. A single method varies more than the total. */
     private static final int METHOD_GROWTH_MAX = 10;
 
-    // The smaller numbers of tables, of SSTables on each node, and of rows.
+    // The smaller numbers of tables or keyspaces, of SSTables on each node, and of rows.
     private static final int TABLES = 40;
     private static final int SSTABLES = 200;
     private static final int ROWS = 300;
@@ -65,6 +67,10 @@ class GrowthTest {
             return new Case(name, size, work, elementsPerScan, allowed);
         }
 
+        Case examiningOnly(String methods) {
+            return allowing("(?!" + methods + ").*", Integer.MAX_VALUE);
+        }
+
         Case forbiddingOneScanPer(int elements) {
             return new Case(name, size, work, elements, allowedScans);
         }
@@ -89,13 +95,16 @@ class GrowthTest {
         timeline: [%s]
         """;
 
-    /** A ring of four nodes, with the given tables and steps. */
+    /** A ring of four nodes, with the given keyspaces and steps. */
     private static final String DATA_SCENARIO = """
         ringsim: 1
         ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
-        keyspaces: { ks: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { %s } } }
+        keyspaces: { %s }
         timeline: [%s]
         """;
+
+    private static final String KEYSPACE =
+            "%s: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { %s } }";
 
     private static final String MOVEMENTS = """
         { at: 1s, do: snapshot, node: n1, tag: before }, { at: 2s, do: bootstrap, node: new },
@@ -104,11 +113,17 @@ class GrowthTest {
     private static final String CRASH = "{ at: 1s, fault: crash, node: n1 }, ";
     private static final String EMPTY_NODE = "{ at: 1s, do: bootstrap, node: new, auto_bootstrap: false }, ";
     private static final Map<String, String> TIMELINES = Map.of(
-            "bootstrap", "{ at: 1s, do: bootstrap, node: new }",
-            "decommission", "{ at: 1s, do: decommission, node: n1 }",
-            "remove", CRASH + "{ at: 1m, do: remove, node: n1 }",
-            "replace", CRASH + "{ at: 1m, do: replace, dead: n1, node: new }",
-            "repair", EMPTY_NODE + "{ after: previous, do: repair, node: new }");
+            "bootstrap",
+            "{ at: 1s, do: bootstrap, node: new }",
+            // After ten minutes, each UP or DOWN mark ends a steady state.
+            "decommission",
+            "{ at: 11m, fault: crash, node: n9, restart_after: 1m }, { at: 15m, do: decommission, node: n1 }",
+            "remove",
+            CRASH + "{ at: 1m, do: remove, node: n1 }",
+            "replace",
+            CRASH + "{ at: 1m, do: replace, dead: n1, node: new }",
+            "repair",
+            EMPTY_NODE + "{ after: previous, do: repair, node: new }");
 
     @Test
     void onlyThePlantedScanGrowsMuchFasterThanTheRing(@TempDir Path out) throws IOException {
@@ -120,11 +135,12 @@ class GrowthTest {
     }
 
     @Test
-    void onlyThePlantedScansGrowMuchFasterThanTheTablesSSTablesAndRows(@TempDir Path out) throws IOException {
+    void onlyThePlantedScansGrowMuchFasterThanTheKeyspacesTablesSSTablesAndRows(@TempDir Path out) throws IOException {
         var findings = findingsOf("data", out);
 
         assertThat(findings).allMatch(finding -> finding.startsWith("planted "));
         assertThat(findings).anyMatch(finding -> finding.matches("planted tables: .*GrowthTest.scanInJdk.*"));
+        assertThat(findings).anyMatch(finding -> finding.matches("planted keyspaces: .*GrowthTest.scanKeyspaces.*"));
         assertThat(findings).anyMatch(finding -> finding.matches("planted SSTables: .*GrowthTest.scanInJdk.*"));
     }
 
@@ -147,29 +163,36 @@ class GrowthTest {
                     // nodes.
                     .allowing(".*gossip.Membership(Table|Digest).*", 10));
         }
+        // The new node's tokens grow with the ring here, and other work is quadratic in the tokens of one node.
+        cases.add(new Case("barrier", SMALL, GrowthTest::involveManyNodes)
+                .examiningOnly(".*(TokenRing.equals|LogAssertions).*"));
         cases.add(new Case("planted", SMALL, (nodes, out) -> scanInJdk(nodes)));
         return cases;
     }
 
     private static List<Case> dataCases() {
         return List.of(
-                tablesCase("tables", "data_per_node: 40MiB"),
-                // A report merges its intervals only once it has too many.
-                tablesCase("LCS tables", "data_per_node: 64MiB, compaction: LCS")
-                        .allowing(".*NodeGrid.mergeShortIntervals", 10),
+                tablesCase("LCS tables", "data_per_node: 40MiB, compaction: LCS"),
                 tablesCase("tables of rows", "rows: 4, row: 20B, sstables: 1"),
+                keyspacesCase("keyspaces", "data_per_node: 40MiB"),
+                keyspacesCase("keyspaces of rows", "rows: 4, row: 20B, sstables: 1"),
                 new Case("CREATE TABLE", TABLES, GrowthTest::createTables),
                 // A sample of the backlog buckets all SSTables if a compaction has ended since the previous sample.
-                sstablesCase("SSTables", 8 << 20).allowing(".*table.SizeTiered.*", 3),
+                sstablesCase("SSTables", 8 << 20).allowing(".*table.SizeTiered.Bucket.add", 2),
                 // These are compacted within few samples, so that the work of each compaction shows.
                 sstablesCase("small SSTables", 64 << 10).forbiddingOneScanPer(SSTABLES_PER_COMPACTION),
                 new Case("rows", ROWS, (count, out) -> moveData(tables(1, "row: 20B, rows: " + count), out)),
                 new Case("planted tables", TABLES, (count, out) -> scanInJdk(count)),
+                new Case("planted keyspaces", TABLES, (count, out) -> scanKeyspaces(count)),
                 new Case("planted SSTables", SSTABLES, (count, out) -> scanInJdk(count)));
     }
 
     private static Case tablesCase(String name, String keys) {
         return new Case(name, TABLES, (count, out) -> moveData(tables(count, keys), out));
+    }
+
+    private static Case keyspacesCase(String name, String keys) {
+        return new Case(name, TABLES, (count, out) -> moveData(keyspaces(count, keys), out));
     }
 
     private static Case sstablesCase(String name, long sstableBytes) {
@@ -225,16 +248,28 @@ class GrowthTest {
         }
     }
 
+    /** Adds a node with so many tokens that a fixed share of the ring must confirm the change. */
+    private static void involveManyNodes(int nodes, String out) {
+        var step = "{ at: 1s, do: bootstrap, node: new, num_tokens: " + nodes / 10 + " }";
+        runStreaming(SCENARIO.formatted(nodes, step), out);
+    }
+
+    /** Returns one keyspace with that many tables. */
     private static String tables(int count, String keys) {
-        return join(count, table -> "t" + table + ": { " + keys + " }");
+        return KEYSPACE.formatted("ks", join(count, table -> "t" + table + ": { " + keys + " }"));
+    }
+
+    /** Returns that many keyspaces with one table each. */
+    private static String keyspaces(int count, String keys) {
+        return join(count, keyspace -> KEYSPACE.formatted("k" + keyspace, "t: { " + keys + " }"));
     }
 
     private static String join(int count, IntFunction<String> element) {
         return IntStream.range(0, count).mapToObj(element).collect(Collectors.joining(", "));
     }
 
-    private static void moveData(String tables, String out) {
-        runStreaming(DATA_SCENARIO.formatted(tables, MOVEMENTS), out);
+    private static void moveData(String keyspaces, String out) {
+        runStreaming(DATA_SCENARIO.formatted(keyspaces, MOVEMENTS), out);
     }
 
     /**
@@ -260,6 +295,16 @@ class GrowthTest {
     private static void scanInJdk(int count) {
         var elements = IntStream.range(0, count).boxed().toList();
         assertThat(elements.containsAll(elements.subList(1, count))).isTrue();
+    }
+
+    /** Searches all keyspaces for each of them. */
+    private static void scanKeyspaces(int count) {
+        var keyspaces = IntStream.range(0, count)
+                .mapToObj(index -> new Keyspace("k" + index, new SimpleStrategy(3)))
+                .toList();
+        for (var keyspace : keyspaces) {
+            assertThat(keyspaces.indexOf(keyspace)).isNotNegative();
+        }
     }
 
     private static JsonNode execute(String scenario, String out, String command) {
