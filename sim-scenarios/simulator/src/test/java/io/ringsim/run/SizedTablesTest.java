@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -229,6 +230,27 @@ class SizedTablesTest {
                 .findFirst();
 
         assertThat(runWithLuckySizes.orElseThrow().reason()).contains(reason);
+    }
+
+    @Tag("full")
+    @Test
+    void theForecastOfManyTablesHasAllLayoutsOnlyIfACapacityOrABoundDependsOnIt() {
+        var bootstrap = "{ at: 1s, do: bootstrap, node: n4, rack: r1 }";
+        var waiting = "{ when: 'disk_used.peak < 1TiB', do: flush, node: n1 }, " + bootstrap;
+        double sampled = worstOfManyTables(bootstrap, "seed=42");
+        double complete = worstOfManyTables(bootstrap, "model.disk.capacity=1TiB");
+
+        assertThat(sampled).isLessThan(complete).isCloseTo(complete, withinPercentage(5));
+        assertThat(worstOfManyTables(bootstrap, "expect=[{ metric: disk_used.peak, max: 1TiB }]"))
+                .isEqualTo(complete);
+        assertThat(worstOfManyTables(waiting, "seed=42")).isEqualTo(complete);
+    }
+
+    private static double worstOfManyTables(String steps, String setting) {
+        var tables = IntStream.range(0, 17)
+                .mapToObj(table -> "t" + table + ": { data_per_node: 300MiB }")
+                .collect(Collectors.joining(", ", "keyspaces.ks.tables={ ", " }"));
+        return metric(run("data_per_node: 300MiB", steps, tables, setting), "disk_used.worst_bytes");
     }
 
     @Tag("full")
