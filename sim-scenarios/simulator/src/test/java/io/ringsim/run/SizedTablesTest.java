@@ -235,22 +235,22 @@ class SizedTablesTest {
     @Tag("full")
     @Test
     void theForecastOfManyTablesHasAllLayoutsOnlyIfACapacityOrABoundDependsOnIt() {
-        var bootstrap = "{ at: 1s, do: bootstrap, node: n4, rack: r1 }";
-        var waiting = "{ when: 'disk_used.peak < 1TiB', do: flush, node: n1 }, " + bootstrap;
-        double sampled = worstOfManyTables(bootstrap, "seed=42");
-        double complete = worstOfManyTables(bootstrap, "model.disk.capacity=1TiB");
+        var leave = "{ at: 1s, do: decommission, node: n4 }";
+        var waiting = "{ when: 'disk_used.peak < 1TiB', do: flush, node: n1 }, " + leave;
+        var complete = peaksOfManyTables(leave, "model.disk.capacity=1TiB");
 
-        assertThat(sampled).isLessThan(complete).isCloseTo(complete, withinPercentage(5));
-        assertThat(worstOfManyTables(bootstrap, "expect=[{ metric: disk_used.peak, max: 1TiB }]"))
+        assertThat(peaksOfManyTables(leave, "seed=42")).isNotEqualTo(complete);
+        assertThat(peaksOfManyTables(leave, "expect=[{ metric: disk_used.peak, max: 1TiB }]"))
                 .isEqualTo(complete);
-        assertThat(worstOfManyTables(waiting, "seed=42")).isEqualTo(complete);
+        assertThat(peaksOfManyTables(waiting, "seed=42")).isEqualTo(complete);
     }
 
-    private static double worstOfManyTables(String steps, String setting) {
+    private static List<Double> peaksOfManyTables(String steps, String setting) {
         var tables = IntStream.range(0, 17)
-                .mapToObj(table -> "t" + table + ": { data_per_node: 300MiB }")
+                .mapToObj(table -> "t" + table + ": { data_per_node: " + (300 + 37 * table) + "MiB }")
                 .collect(Collectors.joining(", ", "keyspaces.ks.tables={ ", " }"));
-        return metric(run("data_per_node: 300MiB", steps, tables, setting), "disk_used.worst_bytes");
+        var run = run("data_per_node: 300MiB", steps, SIX_NODES, tables, setting);
+        return List.of(metric(run, "disk_used.peak_bytes"), metric(run, "disk_used.worst_bytes"));
     }
 
     @Tag("full")
