@@ -22,6 +22,11 @@ public final class Trace {
      */
     public record Event(long number, long nanos, String subject, String what) {}
 
+    private static final int MIN_EVENTS_PER_CHECKPOINT = 256;
+
+    /** Each checkpoint adds a sixteenth to the number of events, so a billion events have about 220 checkpoints. */
+    private static final int CHECKPOINT_GROWTH_DIVISOR = 16;
+
     private final VirtualClock clock;
     private final SimulationSettings settings;
     private final boolean isRecording;
@@ -29,6 +34,8 @@ public final class Trace {
     private final @Nullable FaultSchedule faults;
     private long hash;
     private long count;
+    private long nextCheckpoint = MIN_EVENTS_PER_CHECKPOINT;
+    private Runnable checkpointObserver = () -> {};
     private @Nullable BiConsumer<ActorPath, Object> observer;
 
     @SuppressWarnings("ReferenceEquality")
@@ -62,6 +69,17 @@ public final class Trace {
     @API(status = API.Status.INTERNAL)
     public void observe(BiConsumer<ActorPath, Object> newObserver) {
         observer = newObserver;
+    }
+
+    /**
+     * Calls the observer at every later checkpoint. All runs have their checkpoints after the same numbers of events.
+     * Replaces the previous observer.
+     *
+     * @param newObserver may read the trace; must not change the simulation
+     */
+    @API(status = API.Status.INTERNAL)
+    public void observeCheckpoints(Runnable newObserver) {
+        checkpointObserver = newObserver;
     }
 
     /** {@return the hash of all events so far} */
@@ -107,5 +125,9 @@ public final class Trace {
         long mixed = (hash ^ event) * 0xBF58476D1CE4E5B9L;
         hash = mixed ^ (mixed >>> 32);
         count++;
+        if (count == nextCheckpoint) {
+            nextCheckpoint += Math.max(MIN_EVENTS_PER_CHECKPOINT, count / CHECKPOINT_GROWTH_DIVISOR);
+            checkpointObserver.run();
+        }
     }
 }

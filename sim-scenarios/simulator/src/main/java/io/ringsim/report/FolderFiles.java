@@ -142,6 +142,7 @@ public final class FolderFiles {
             Files.deleteIfExists(folder.resolve(RunFolder.HISTORY));
             Files.deleteIfExists(folder.resolve(RunFolder.EXPLANATION));
             Files.deleteIfExists(folder.resolve(RunFolder.HOSTS_LOG));
+            Files.deleteIfExists(folder.resolve(RunFolder.CHECKPOINTS));
         } catch (IOException cause) {
             throw directoryError(folder, cause);
         }

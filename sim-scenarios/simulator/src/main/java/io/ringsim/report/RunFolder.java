@@ -10,9 +10,12 @@ import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.input.BadInputException;
 import io.ringsim.metric.Measurements;
 import io.ringsim.metric.TimeSeries;
+import io.ringsim.node.Node;
 import io.ringsim.process.RingInspector;
+import io.ringsim.process.RingObserver;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;
 import java.io.BufferedWriter;
@@ -57,6 +60,9 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** The lines of {@link #LOG} merged with the logs of the hosts, written only if the run has hosts. */
     static final String HOSTS_LOG = "hosts.log";
 
+    /** The {@link Checkpoints}, written only if the run has reached one. */
+    static final String CHECKPOINTS = "checkpoints.json";
+
     /** The files that the folder of every finished run contains. */
     static final List<String> FILES =
             List.of(REPORT, VERDICT, LOG, METRICS, DISKS, STREAMS, NODES, JUNIT, EVENTS, LOCK);
@@ -78,6 +84,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final SortedMap<Duration, List<String>> hostsLogLinesByTime = new TreeMap<>();
     private Optional<KeyHistory> keyHistory = Optional.empty();
     private final LogLines logLines = new LogLines(this::log);
+    private final SortedMap<Long, String> checkpointHashes = new TreeMap<>();
+    private long startupSteps;
     private boolean writesHostsLog;
     private Duration lastEventAt = Duration.ZERO;
     private int progressCallCount;
@@ -143,6 +151,21 @@ public final class RunFolder implements RunListener, AutoCloseable {
     @Override
     public void onAllocated(Scenario generated, ScenarioRing ring) {
         FolderFiles.write(folder.resolve(LOCK), ScenarioLock.text(generated, seed, ring));
+    }
+
+    @Override
+    public void beforeStart(RingInspector ring) {
+        var trace = ring.trace();
+        trace.observeCheckpoints(() -> checkpointHashes.put(trace.events(), Checkpoints.hashOf(trace)));
+        ring.listen(new RingObserver() {
+            @Override
+            public void onEvent(Duration now, Node.Event event) {}
+
+            @Override
+            public void onStartupStep(StartupLog.Entry entry) {
+                startupSteps++;
+            }
+        });
     }
 
     @Override
@@ -245,6 +268,10 @@ public final class RunFolder implements RunListener, AutoCloseable {
             maybeAddToHostsLog(result.virtualTime(), LogLine.formatVerdict(result));
             var merged = hostsLogLinesByTime.values().stream().flatMap(List::stream);
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
+        }
+        if (!checkpointHashes.isEmpty()) {
+            var checkpoints = new Checkpoints(result.traceHash(), startupSteps, checkpointHashes);
+            FolderFiles.write(folder.resolve(CHECKPOINTS), Json.pretty(checkpoints));
         }
         writeReports(run);
         // The verdict comes last, so that the run stays undecided if the process is killed before this point.

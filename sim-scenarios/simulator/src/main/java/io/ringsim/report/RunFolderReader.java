@@ -37,6 +37,7 @@ final class RunFolderReader {
         Path folder = resolveFolder(FolderFiles.followLatest(path));
         RunFolder.FILES.forEach(name -> rejectLink(folder.resolve(name)));
         rejectLink(folder.resolve(RunFolder.EXPLANATION));
+        rejectLink(folder.resolve(RunFolder.CHECKPOINTS));
 
         Path verdict = folder.resolve(RunFolder.VERDICT);
         // Parse the verdict first, which checks the schema version: the events of another version would look corrupt.
@@ -76,9 +77,13 @@ final class RunFolderReader {
 
     /** Returns the history of the offending key, or empty if the folder has none. */
     static Optional<KeyHistory> readKeyHistory(Path folder) {
-        Path file = folder.resolve(RunFolder.EXPLANATION);
+        return readOptional(folder.resolve(RunFolder.EXPLANATION), KeyHistory.class);
+    }
+
+    /** Returns the content of a JSON file, or empty if the file does not exist. */
+    static <T> Optional<T> readOptional(Path file, Class<T> type) {
         return Files.exists(file)
-                ? Optional.of(Json.bind(file.toString(), Json.parse(file.toString(), readText(file)), KeyHistory.class))
+                ? Optional.of(Json.bind(file.toString(), Json.parse(file.toString(), readText(file)), type))
                 : Optional.empty();
     }
 

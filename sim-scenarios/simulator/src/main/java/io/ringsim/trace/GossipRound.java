@@ -35,6 +35,10 @@ final class GossipRound {
         }
     }
 
+    boolean awaitsReply() {
+        return awaitsReply;
+    }
+
     /** Returns whether a message is the next one of this round, and if so advances the round. */
     boolean tryAdvance(Sent sent) {
         boolean isOppositeDirection =

@@ -169,6 +169,17 @@ public final class MessageTrace implements RunListener {
         return chosenSession().map(session -> session.omittedCount).orElse(omittedCount);
     }
 
+    /**
+     * Returns whether the rest of the run, from the given virtual time, cannot change this trace. A dropped message keeps
+     * the trace incomplete, because a retransmission or a duplicate may still arrive.
+     */
+    public boolean isComplete(Duration now) {
+        return !isWithinTimeLimit(now)
+                && inFlight.isEmpty()
+                && round.filter(GossipRound::awaitsReply).isEmpty()
+                && (sessions.isEmpty() || sessionChoice.orElseThrow().isFinal(now));
+    }
+
     /** Returns whether {@link #rows} has abbreviated a text. */
     public boolean isAbbreviated() {
         return abbreviations.wasUsed();

@@ -65,16 +65,29 @@ final class SessionChoice {
         return endTimesByCandidate.containsKey(id) && involvesPeer;
     }
 
+    /** Returns whether no session that ends from now on can be closer to the stored end time than the chosen one. */
+    boolean isFinal(Duration now) {
+        return chosenId()
+                .map(endTimesByCandidate::get)
+                .filter(end -> distanceOf(end).compareTo(now.minus(storedEnd())) < 0)
+                .isPresent();
+    }
+
+    private Duration storedEnd() {
+        return storedSession.state().equals(SessionStep.Type.STREAMING.name()) ? OPEN : storedSession.ended();
+    }
+
+    private Duration distanceOf(Duration end) {
+        return end.minus(storedEnd()).abs();
+    }
+
     /**
-     * Returns the candidate whose end time is closest to the stored end time. The end times of all candidates are known
-     * only after the replay, so do not call this earlier.
+     * Returns the candidate whose end time is closest to the stored end time. The choice can change until it {@linkplain
+     * #isFinal is final} or the replay has ended.
      */
     Optional<SessionId> chosenId() {
-        boolean wasOpen = storedSession.state().equals(SessionStep.Type.STREAMING.name());
-        var storedEnd = wasOpen ? OPEN : storedSession.ended();
         return endTimesByCandidate.entrySet().stream()
-                .sorted(Comparator.comparing(
-                        candidate -> candidate.getValue().minus(storedEnd).abs()))
+                .sorted(Comparator.comparing(candidate -> distanceOf(candidate.getValue())))
                 .skip(earlierTieCount)
                 .map(Map.Entry::getKey)
                 .findFirst();

@@ -61,6 +61,11 @@ public final class StorageTrace implements RunListener {
         return matchCount;
     }
 
+    /** Returns whether the rest of the run, from the given virtual time, cannot change this trace. */
+    public boolean isComplete(Duration now) {
+        return now.compareTo(until) > 0;
+    }
+
     /**
      * Starts to record.
      *

@@ -7,12 +7,15 @@ import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.report.Checkpoints;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads a stored run, and replays it for a view that needs more than the run folder holds. */
 final class Replays {
@@ -43,6 +46,31 @@ final class Replays {
         return run(shell, ProgressStyle.auto(shell.terminal()), stored, scenario, view)
                 .map(replay -> stored.isPartial() ? ExitCode.OK : verify(shell, stored, replay))
                 .orElse(ExitCode.INTERRUPTED);
+    }
+
+    /**
+     * Like {@link #observe}, but stops the replay soon after the view is complete. A run that was interrupted, or has no
+     * checkpoints, is replayed to its end.
+     *
+     * @param isComplete whether the rest of the run, from the given virtual time, cannot change the view
+     */
+    static int observeUntil(
+            Shell shell, StoredRun stored, Scenario scenario, RunListener view, Predicate<Duration> isComplete) {
+        var checkpoints = Checkpoints.of(stored);
+        if (checkpoints.isEmpty() || stored.isPartial()) {
+            return observe(shell, stored, scenario, view);
+        }
+        var stop = new EarlyStop(checkpoints.get(), isComplete);
+        var listener = new CompositeRunListener(List.of(view, stop));
+        var replay = run(shell, ProgressStyle.auto(shell.terminal()), stored, scenario, listener);
+        if (replay.isEmpty()) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (stop.difference().isPresent()) {
+            shell.printErr(stop.difference().get());
+            return reportDifference(shell, stored);
+        }
+        return stop.hasStopped() ? ExitCode.OK : verify(shell, stored, replay.get());
     }
 
     /** Returns the exit code of a replay, and prints an error if it differs from the stored run. */

@@ -11,6 +11,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.node.Node;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RingObserver;
+import io.ringsim.report.Checkpoints;
 import io.ringsim.report.DataTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.StartupLog;
@@ -41,6 +42,8 @@ final class StartupTrace implements RunListener, RingObserver {
     /** The reading of the simulated clock at time 0 of the scenario's timeline. */
     private Duration timelineStart = Duration.ZERO;
 
+    private long stepCount;
+
     private StartupTrace() {}
 
     /** Replays the run, prints the steps of the given nodes or else of all, and returns the exit code. */
@@ -49,7 +52,10 @@ final class StartupTrace implements RunListener, RingObserver {
         var scenario = ScenarioFiles.read(stored);
 
         var trace = new StartupTrace();
-        int exitCode = Replays.observe(shell, stored, scenario, trace);
+        // The output counts the later steps, and names the starts that never finish.
+        long allSteps = Checkpoints.of(stored).map(Checkpoints::startupSteps).orElse(Long.MAX_VALUE);
+        int exitCode = Replays.observeUntil(
+                shell, stored, scenario, trace, now -> now.compareTo(until) > 0 && trace.stepCount == allSteps);
         if (exitCode != ExitCode.OK) {
             return exitCode;
         }
@@ -91,6 +97,7 @@ final class StartupTrace implements RunListener, RingObserver {
             latestStarts.put(entry.node(), start);
         }
         start.steps().add(entry);
+        stepCount++;
     }
 
     private void print(Shell shell, List<Start> selected, Duration until, Format format) {

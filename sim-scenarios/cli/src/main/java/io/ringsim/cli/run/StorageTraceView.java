@@ -28,7 +28,7 @@ record StorageTraceView(Shell shell, Format format, String run) {
         var scenario = ScenarioFiles.read(stored);
         var trace = new StorageTrace(
                 names.stream().map(name -> requireNode(name, scenario, stored)).toList(), until, maxEvents);
-        int exitCode = Replays.observe(shell, stored, scenario, trace);
+        int exitCode = Replays.observeUntil(shell, stored, scenario, trace, trace::isComplete);
         if (exitCode != ExitCode.OK) {
             return exitCode;
         }

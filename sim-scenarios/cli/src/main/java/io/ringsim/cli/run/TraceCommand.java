@@ -80,7 +80,7 @@ public final class TraceCommand implements Callable<Integer> {
     @Option(
             names = "--until",
             paramLabel = "TIME",
-            description = "Shows only the messages sent up to this virtual time.")
+            description = "Shows only the messages sent up to this virtual time, and stops the replay soon after.")
     private String until = "";
 
     @Option(names = "--all", description = "Includes gossip and streamed file data.")
@@ -169,7 +169,7 @@ public final class TraceCommand implements Callable<Integer> {
                 scenario,
                 stored.result(),
                 new MessageTrace.Query(subjects, end, maxMessages, includesAll, isFull, showsRound, showsPackets));
-        int exitCode = Replays.observe(shell, stored, scenario, trace);
+        int exitCode = Replays.observeUntil(shell, stored, scenario, trace, trace::isComplete);
         if (exitCode != ExitCode.OK) {
             return exitCode;
         }
