@@ -26,6 +26,7 @@ class EarlyStopTest {
     private static final String SCENARIO = """
         ringsim: 1
         membership: gossip
+        model: { ring_delay: 1s }
         ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
         keyspaces:
           shop:
@@ -77,8 +78,8 @@ class EarlyStopTest {
     @ValueSource(
             strings = {
                 "--until 3s --format json",
-                "n1 n2 --round --until 4s",
-                "op1-s1 --until 1.02s",
+                "--round --until 2s",
+                "op1-s1 --until 1.52s",
                 "--storage --until 3s",
                 "--startup --until 0s"
             })
