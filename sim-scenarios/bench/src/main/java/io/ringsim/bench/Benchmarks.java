@@ -2,6 +2,7 @@ package io.ringsim.bench;
 
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.TimeBudget;
+import io.ringsim.bench.requests.RequestsBench;
 import io.ringsim.bench.runtime.RuntimeBench;
 import io.ringsim.bench.simulator.PlanBench;
 import io.ringsim.bench.simulator.SweepBench;
@@ -32,7 +33,8 @@ public final class Benchmarks implements BenchCommand.Provider {
                 new PlanBench(),
                 new StorageBench(budget),
                 new StreamingBench(budget),
-                new SweepBench(budget));
+                new SweepBench(budget),
+                new RequestsBench());
     }
 
     @Override

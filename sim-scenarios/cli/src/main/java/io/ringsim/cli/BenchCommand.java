@@ -23,7 +23,9 @@ import picocli.CommandLine.Parameters;
                     + " not in ringsim.jar; they need a checkout of the sources, where ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
                     + " and the others report the median. JSON output has the worst, the median and the best round.",
             "",
-            "A benchmark ends within about three minutes: it runs every case, with fewer rounds if necessary, and says so.",
+            "A benchmark ends within about three minutes: it runs every case, with fewer rounds if necessary, and says so."
+                    + " The exception is requests, which takes five minutes with its baseline: the Cassandra server that"
+                    + " sim-scenarios/recorder has built, on the JDK 17 in CASSANDRA_JAVA_HOME.",
             "",
             "RINGSIM_JAVA_OPTS=-Dringsim.bench.quick=true runs a short smoke test of each benchmark;"
                     + " its results are not meaningful.",
@@ -50,13 +52,16 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--full",
-            description = "Runs all rounds without a time limit, and adds the cases with 10,000 nodes.")
+            description =
+                    "Runs all rounds without a time limit, and adds the cases with 10,000 nodes or one cold caller.")
     private boolean full;
 
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "NAME", description = "The benchmark: runtime, plan, storage, streaming or sweep.")
+    @Parameters(
+            paramLabel = "NAME",
+            description = "The benchmark: runtime, plan, storage, streaming, sweep or requests.")
     private String name = "";
 
     BenchCommand(Shell shell) {

@@ -35,6 +35,11 @@ public record BenchFolder(Path path) implements AutoCloseable {
         }
 
         private static void delete(Path folder) {
+            // After Ctrl-C or SIGTERM, child processes may still write there.
+            ProcessHandle.current()
+                    .children()
+                    .filter(ProcessHandle::destroyForcibly)
+                    .forEach(child -> child.onExit().join());
             try (var paths = Files.walk(folder)) {
                 for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
                     Files.deleteIfExists(path);

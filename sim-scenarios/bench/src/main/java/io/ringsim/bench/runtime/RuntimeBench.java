@@ -18,11 +18,6 @@ public record RuntimeBench(TimeBudget budget) implements Bench {
 
     private static final PingPong PING_PONG = new PingPong(100, BenchScale.of(20_000, 100));
 
-    /** Returns the simulated ping-pong, whose time per message is the least that an event can cost. */
-    public static Alternation.Load pingPong() {
-        return PING_PONG.simulated();
-    }
-
     @Override
     public String name() {
         return "runtime";

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Measures how many seeds a sweep runs per CPU hour, the speedup from a second core, and the {@link DataCases}. */
+/** Measures how many seeds a sweep runs per CPU hour, the speedup from a second core, and the {@link RowCase}. */
 @RealWorld("measures real time")
 public final class SweepBench implements Bench {
     private static final double SEEDS_PER_CPU_HOUR_TARGET = 5_000;
@@ -67,7 +67,7 @@ public final class SweepBench implements Bench {
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
         progress.accept("sweeping a ring of five nodes that grows and shrinks, with rows and a partition");
-        budget.divideAmong(2 + DataCases.COUNT);
+        budget.divideAmong(3);
         var perHour = budget.repeat(WARMUP_ROUNDS, ROUNDS, any -> measureSeedsPerCpuHour());
         progress.accept("the same sweep, alternately on two cores and on one");
         var cores = Alternation.of(
@@ -81,8 +81,8 @@ public final class SweepBench implements Bench {
                         "target",
                         /* largerIsBetter= */ true),
                 BenchResult.ofRate("two-cores/one", "seeds/s", cores, "the same sweep on one core")));
-        progress.accept("single runs with large rows, many tables and many SSTables");
-        results.addAll(new DataCases(budget).run());
+        progress.accept("a single run with large rows");
+        results.add(new RowCase(budget).run());
         return results;
     }
 
