@@ -70,6 +70,7 @@ final class RequestClient {
         }
     }
 
+    @SuppressWarnings("BanJNDI") // JMX connects only to the servers that the benchmark has started
     private static void run(int callers, List<String> pids) throws Exception {
         var servers = new ArrayList<MBeanServerConnection>();
         for (var pid : pids) {
