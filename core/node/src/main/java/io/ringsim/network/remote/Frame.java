@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.data.Bytes;
 import io.ringsim.network.wire.FormatVersion;
 import io.ringsim.ring.NodeId;
+import java.util.List;
 
 /**
  * A message between the messaging services of two hosts. Every frame except {@link Hello} identifies its host
@@ -69,6 +70,9 @@ sealed interface Frame extends MessagingService.Command {
             return new Envelope(connectionId, connection, sequence, from, to, channel, kind, newBody);
         }
     }
+
+    /** Messages that were waiting for the same host, in sending order. Artery's cost is mostly per frame. */
+    record Batch(long connectionId, List<Envelope> envelopes) implements Frame {}
 
     /**
      * A fragment of a message that is larger than a frame.

@@ -13,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import java.nio.BufferOverflowException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 
 /**
@@ -25,10 +26,15 @@ import java.util.Arrays;
 final class FrameSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
     private static final int IDENTIFIER = 0x52_50_4F; // "RPO"; Akka reserves 0 to 40
     private static final int INITIAL_BUFFER_BYTES = 512;
+    private static final int UTF8_BYTES_PER_CHAR = 3;
+
+    /** The most that an envelope's two numbers and five lengths take as varints. */
+    private static final int ENVELOPE_NUMBERS_BYTES = 2 * 10 + 5 * 5;
 
     // The manifests of the frame types.
-    private static final String ENVELOPE = "E";
-    private static final String FRAGMENT = "T";
+    private static final String ENVELOPE = "M";
+    private static final String BATCH = "B";
+    private static final String FRAGMENT = "F";
     private static final String HEARTBEAT = "P";
     private static final String RESET = "R";
     private static final String HELLO = "H";
@@ -50,6 +56,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
     public String manifest(Object frame) {
         return switch (frame) {
             case Frame.Envelope _ -> ENVELOPE;
+            case Frame.Batch _ -> BATCH;
             case Frame.Fragment _ -> FRAGMENT;
             case Frame.Heartbeat _ -> HEARTBEAT;
             case Frame.Reset _ -> RESET;
@@ -83,6 +90,10 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         Varint.put(out, frame.connectionId());
         switch (frame) {
             case Frame.Envelope envelope -> putEnvelope(out, envelope);
+            case Frame.Batch batch -> {
+                Varint.put(out, batch.envelopes().size());
+                batch.envelopes().forEach(envelope -> putEnvelope(out, envelope));
+            }
             case Frame.Fragment fragment -> {
                 Varint.put(out, fragment.message());
                 Varint.put(out, fragment.offset());
@@ -115,7 +126,26 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         putText(out, envelope.to().value());
         putText(out, envelope.channel());
         putText(out, envelope.kind());
-        envelope.body().writeTo(out);
+        Varint.put(out, envelope.body());
+    }
+
+    /** Returns an upper bound of the bytes that an envelope adds to a frame. */
+    static long maxSizeOf(Frame.Envelope envelope) {
+        long characters = envelope.from().value().length()
+                + envelope.to().value().length()
+                + envelope.channel().length()
+                + envelope.kind().length();
+        return ENVELOPE_NUMBERS_BYTES
+                + UTF8_BYTES_PER_CHAR * characters
+                + envelope.body().size();
+    }
+
+    private static Frame.Batch getBatch(long connectionId, ByteBuffer in) throws MalformedException {
+        var envelopes = new ArrayList<Frame.Envelope>();
+        for (long left = Varint.get(in); left != 0; left--) {
+            envelopes.add(getEnvelope(connectionId, in));
+        }
+        return new Frame.Batch(connectionId, envelopes);
     }
 
     private static Frame.Envelope getEnvelope(long connectionId, ByteBuffer in) throws MalformedException {
@@ -127,7 +157,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
                 new NodeId(getText(in)),
                 getText(in),
                 getText(in),
-                Bytes.read(in, in.remaining()));
+                Varint.getBytes(in));
     }
 
     private void putHandshake(ByteBuffer out, int version, long number, ActorRef<Frame> service) {
@@ -166,6 +196,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
     private Frame read(long connectionId, ByteBuffer in, String manifest) throws MalformedException {
         return switch (manifest) {
             case ENVELOPE -> getEnvelope(connectionId, in);
+            case BATCH -> getBatch(connectionId, in);
             case FRAGMENT ->
                 new Frame.Fragment(Varint.get(in), Varint.get(in), Varint.get(in), getEnvelope(connectionId, in));
             case HEARTBEAT -> new Frame.Heartbeat(connectionId, Varint.get(in), Varint.get(in), in.getLong());

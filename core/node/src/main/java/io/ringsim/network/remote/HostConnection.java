@@ -5,6 +5,8 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Both sides count reliable messages. A {@link Frame.Heartbeat} carries the counts and is sent after the messages that
  * it counts, so a mismatch means that a message was lost.
+ *
+ * <p>Small messages that the window has admitted collect in a batch, until it is full or {@link #flush} is called. Every
+ * other frame flushes the batch first.
  */
 final class HostConnection {
     private static final long FRAME_OVERHEAD_BYTES = 100;
@@ -24,6 +29,9 @@ final class HostConnection {
      * as in messages, because Artery's queue limits only the number of frames.
      */
     private static final long WINDOW_BYTES = 8 << 20;
+
+    /** A larger batch would save little more, and delay its first message. */
+    private static final int BATCH_BYTES = 64 << 10;
 
     /** The reliable messages that are sent and not acknowledged. */
     private final class SendWindow {
@@ -64,6 +72,10 @@ final class HostConnection {
     private final Queue<Frame> waitingFrames = new ArrayDeque<>();
     private long waitingBytes;
 
+    private final List<Frame.Envelope> batch = new ArrayList<>();
+    private long batchBytes;
+    private final Runnable requestFlush;
+
     /** Whether a message was dropped since {@link #waitingFrames} was last empty. */
     private boolean isOverloaded;
 
@@ -85,7 +97,15 @@ final class HostConnection {
 
     private int missedHeartbeats;
 
-    HostConnection(Address host, long number, HostNetworkSettings settings, MessageFragmenter fragmenter, Clock clock) {
+    /** Creates a connection that runs {@code requestFlush} when it starts a batch. The owner then calls {@link #flush}. */
+    HostConnection(
+            Address host,
+            long number,
+            HostNetworkSettings settings,
+            MessageFragmenter fragmenter,
+            Clock clock,
+            Runnable requestFlush) {
+        this.requestFlush = requestFlush;
         this.clock = clock;
         this.fragmenter = fragmenter;
         this.host = host;
@@ -179,17 +199,19 @@ final class HostConnection {
         if (remoteService != null) {
             reportedCount = receivedCount;
             unreportedBytes = 0;
-            remoteService.tell(new Frame.Heartbeat(
-                    remoteNumber,
-                    window.sentCount,
-                    receivedCount,
-                    clock.instant().toEpochMilli()));
+            sendAfterBatch(
+                    remoteService,
+                    new Frame.Heartbeat(
+                            remoteNumber,
+                            window.sentCount,
+                            receivedCount,
+                            clock.instant().toEpochMilli()));
         }
     }
 
     void sendGoodbye(String reason) {
         if (remoteService != null) {
-            remoteService.tell(new Frame.Goodbye(remoteNumber, reason));
+            sendAfterBatch(remoteService, new Frame.Goodbye(remoteNumber, reason));
         }
     }
 
@@ -223,11 +245,43 @@ final class HostConnection {
             window.add(sizeOf(frame));
         }
         if (frame instanceof Frame.Envelope envelope) {
-            fragmenter.split(envelope.withConnectionId(remoteNumber)).forEach(to::tell);
+            batchOrSend(to, envelope.withConnectionId(remoteNumber));
         } else if (frame instanceof Frame.Reset reset) {
-            to.tell(reset.withConnectionId(remoteNumber));
+            sendAfterBatch(to, reset.withConnectionId(remoteNumber));
         } else {
             throw new IllegalArgumentException("frame type cannot be queued: " + frame);
+        }
+    }
+
+    private void batchOrSend(ActorRef<Frame> to, Frame.Envelope envelope) {
+        long size = FrameSerializer.maxSizeOf(envelope);
+        int limit = Math.min(BATCH_BYTES, fragmenter.bodyBytesMax());
+        if (size > limit) {
+            fragmenter.split(envelope).forEach(frame -> sendAfterBatch(to, frame));
+            return;
+        }
+        if (batchBytes + size > limit) {
+            flush();
+        }
+        if (batch.isEmpty()) {
+            requestFlush.run();
+        }
+        batch.add(envelope);
+        batchBytes += size;
+    }
+
+    private void sendAfterBatch(ActorRef<Frame> to, Frame frame) {
+        flush();
+        to.tell(frame);
+    }
+
+    /** Sends the batch, unless it is empty. */
+    void flush() {
+        if (remoteService != null && !batch.isEmpty()) {
+            remoteService.tell(
+                    batch.size() == 1 ? batch.getFirst() : new Frame.Batch(remoteNumber, List.copyOf(batch)));
+            batch.clear();
+            batchBytes = 0;
         }
     }
 

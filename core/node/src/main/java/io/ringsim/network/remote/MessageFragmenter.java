@@ -26,6 +26,10 @@ final class MessageFragmenter {
         this.bodyBytesMax = bodyBytesMax;
     }
 
+    int bodyBytesMax() {
+        return bodyBytesMax;
+    }
+
     /** Splits a message into frames, in sending order. */
     List<Frame> split(Frame.Envelope message) {
         var body = message.body();

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessagingService extends AbstractBehavior<MessagingService.Command> {
     sealed interface Command extends DeadLetterSuppression
-            permits Attach, Detach, Connect, Dispatch, RemoteTerminated, Tick, Close, Frame {}
+            permits Attach, Detach, Connect, Dispatch, Flush, RemoteTerminated, Tick, Close, Frame {}
 
     record Attach(NodeId node, Port<?> port) implements Command {}
 
@@ -62,6 +62,12 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             @Nullable Address host,
             boolean mayHaveMoved)
             implements Command {}
+
+    /**
+     * Sends the batch of the host connection with the number {@code line}. The service sends this to itself, so a batch waits
+     * only for the commands that are already in the mailbox.
+     */
+    private record Flush(long line) implements Command {}
 
     /** The messaging service at the other end of the host connection with the number {@code line} has stopped. */
     private record RemoteTerminated(long line) implements Command {}
@@ -145,6 +151,8 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Dispatch.class, this::onDispatch)
+                .onMessage(Flush.class, this::onFlush)
+                .onMessage(Frame.Batch.class, this::onBatch)
                 .onMessage(Frame.Envelope.class, this::onEnvelope)
                 .onMessage(Frame.Fragment.class, this::onFragment)
                 .onMessage(Frame.Heartbeat.class, this::onHeartbeat)
@@ -252,6 +260,19 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             return lastSeen;
         }
         return getOrConnect(message.host());
+    }
+
+    private Behavior<Command> onFlush(Flush flush) {
+        var connection = byNumber.get(flush.line());
+        if (connection != null) {
+            connection.flush();
+        }
+        return this;
+    }
+
+    private Behavior<Command> onBatch(Frame.Batch batch) {
+        batch.envelopes().forEach(this::onEnvelope);
+        return this;
     }
 
     private Behavior<Command> onEnvelope(Frame.Envelope envelope) {
@@ -403,12 +424,14 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
 
     private HostConnection addConnection(Address host) {
         lastConnectionId++;
+        var flush = new Flush(lastConnectionId);
         var connection = new HostConnection(
                 host,
                 lastConnectionId,
                 settings,
                 new MessageFragmenter(bodyBytesMax),
-                Clock.of(getContext().getSystem()));
+                Clock.of(getContext().getSystem()),
+                () -> getContext().getSelf().tell(flush));
         byHost.put(host, connection);
         byNumber.put(connection.number, connection);
         return connection;

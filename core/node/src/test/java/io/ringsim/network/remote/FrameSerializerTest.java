@@ -14,6 +14,7 @@ import io.ringsim.ring.NodeId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,11 @@ class FrameSerializerTest {
         ActorRef<Frame> office =
                 ActorRefResolver.get(host.system()).resolveActorRef("akka://ring@127.0.0.1:7/system/service#4711");
         var body = Bytes.wrap(codec.write(new Letter("dear b", 300)));
+        var envelope = new Frame.Envelope(3, 1, 1L << 40, A, B, "post", "Letter", body);
         frames = List.of(
-                new Frame.Envelope(3, 1, 1L << 40, A, B, "post", "Letter", body),
+                envelope,
+                new Frame.Batch(3, List.of(envelope, envelope.withBody(Bytes.EMPTY))),
+                new Frame.Fragment(1, 0, 1000, envelope),
                 new Frame.Envelope(3, 0, 0, A, B, "radio", "Letter", Bytes.EMPTY),
                 new Frame.Reset(3, 12, B, A, "post", "connection reset by b"),
                 new Frame.Heartbeat(Long.MAX_VALUE, 128, 127, 1_800_000_000_000L),
@@ -64,8 +68,38 @@ class FrameSerializerTest {
     }
 
     @Test
+    void aRandomBatchIsReadAsWrittenAndWithinItsSizeBoundAndNeverInPart() {
+        var random = new Random(3);
+        for (int i = 0; i < 300; i++) {
+            var envelopes = Stream.generate(() -> randomEnvelope(random))
+                    .limit(1 + random.nextInt(20))
+                    .toList();
+            var batch = new Frame.Batch(3, envelopes);
+            var manifest = serializer.manifest(batch);
+
+            var bytes = serializer.toBinary(batch);
+
+            assertThat(serializer.fromBinary(bytes, manifest)).isEqualTo(batch);
+            assertThat((long) bytes.length)
+                    .isLessThanOrEqualTo(3
+                            + envelopes.stream()
+                                    .mapToLong(FrameSerializer::maxSizeOf)
+                                    .sum());
+            assertThat(serializer.fromBinary(ByteBuffer.wrap(bytes, 0, random.nextInt(bytes.length)), manifest))
+                    .isInstanceOf(Frame.Unreadable.class);
+        }
+    }
+
+    private static Frame.Envelope randomEnvelope(Random random) {
+        var body = new byte[random.nextInt(300)];
+        random.nextBytes(body);
+        var name = "\u20ac".repeat(random.nextInt(200));
+        return new Frame.Envelope(3, random.nextLong(), random.nextLong(), A, B, name, name, Bytes.wrap(body));
+    }
+
+    @Test
     void reportsTheConnectionIdOfAFrameFromANewerVersion() {
-        for (var frame : frames.subList(0, 4)) {
+        for (var frame : frames.subList(0, 6)) {
             var bytes = serializer.toBinary(frame);
             bytes[0] = (byte) (Frame.VERSION + 1);
 
@@ -78,7 +112,7 @@ class FrameSerializerTest {
 
     @Test
     void readsTheHandshakeOfANewerVersion() {
-        for (var frame : frames.subList(4, 7)) {
+        for (var frame : frames.subList(6, 9)) {
             var bytes = serializer.toBinary(frame);
             bytes[0] = (byte) (Frame.VERSION + 1);
 
@@ -89,7 +123,7 @@ class FrameSerializerTest {
     @Test
     void rejectsUnknownFrameTypes() {
         assertThat(serializer.fromBinary(new byte[] {1, 7}, "Z")).isInstanceOf(Frame.Unreadable.class);
-        assertThat(serializer.fromBinary(new byte[] {}, "E")).isInstanceOf(Frame.Unreadable.class);
+        assertThat(serializer.fromBinary(new byte[] {}, "M")).isInstanceOf(Frame.Unreadable.class);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.ringsim.network.Letter;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +42,11 @@ class MessagingServiceTest {
         ActorRef<Object> puppet = played.system()
                 .systemActorOf(
                         Behaviors.receiveMessage(frame -> {
-                            arrived.getRef().tell(frame);
+                            if (frame instanceof Frame.Batch batch) {
+                                batch.envelopes().forEach(arrived.getRef()::tell);
+                            } else {
+                                arrived.getRef().tell(frame);
+                            }
                             return Behaviors.same();
                         }),
                         SERVICE,
@@ -98,6 +103,41 @@ class MessagingServiceTest {
         reported.expectMessage("anew");
         assertThat(next(Frame.Reset.class))
                 .isEqualTo(new Frame.Reset(THEIRS, 1, A, B, "post", "1 messages from b to a were lost"));
+    }
+
+    @Test
+    void theMessagesOfABatchAreDeliveredAndCheckedOneByOne() {
+        long line = greet();
+
+        office.tell(new Frame.Batch(
+                line,
+                List.of(
+                        letter(line, 1, 0, "zero"),
+                        letter(line, 1, 1, "one"),
+                        letter(line, 1, 3, "three"),
+                        letter(line, 2, 0, "anew"))));
+
+        reported.expectMessage("zero");
+        reported.expectMessage("one");
+        reported.expectMessage("lost b: 1 messages from b to a were lost");
+        reported.expectMessage("anew");
+    }
+
+    @Test
+    void aSingleMessageDoesNotWaitForAHeartbeat() {
+        var hourly = new HostNetworkSettings(Duration.ofHours(1), Duration.ofHours(2), 8, 1 << 20);
+        var sender = HostNetwork.create(host.system(), "quiet", node -> Optional.of(played.address()), hourly);
+        var receiver = HostNetwork.create(played.system(), "quiet", node -> Optional.of(host.address()), hourly);
+        receiver.attach(
+                B,
+                Letter.RADIO,
+                Inbox.ofDatagrams((from, letter) -> reported.getRef().tell(letter.text())));
+
+        for (var text : List.of("first", "second")) {
+            sender.send(A, B, Letter.RADIO, Letter.of(text));
+
+            reported.expectMessage(Duration.ofSeconds(20), text);
+        }
     }
 
     @Test
@@ -347,7 +387,11 @@ class MessagingServiceTest {
     }
 
     private void tell(long line, long connection, long sequence, String text) {
-        office.tell(new Frame.Envelope(line, connection, sequence, B, A, "post", "Letter", body(text)));
+        office.tell(letter(line, connection, sequence, text));
+    }
+
+    private Frame.Envelope letter(long line, long connection, long sequence, String text) {
+        return new Frame.Envelope(line, connection, sequence, B, A, "post", "Letter", body(text));
     }
 
     private Bytes body(String text) {
