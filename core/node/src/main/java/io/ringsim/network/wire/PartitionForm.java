@@ -37,6 +37,8 @@ record PartitionForm(Key key, Deletion deletion, Row staticRow, List<Row> rows, 
     }
 
     static final class Deserializer extends JsonDeserializer<Partition> {
+        private final LazyDeserializer forms = new LazyDeserializer(PartitionForm.class);
+
         @Override
         public boolean isCachable() {
             return true;
@@ -44,8 +46,7 @@ record PartitionForm(Key key, Deletion deletion, Row staticRow, List<Row> rows, 
 
         @Override
         public Partition deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            var form = (PartitionForm) context.findRootValueDeserializer(context.constructType(PartitionForm.class))
-                    .deserialize(in, context);
+            var form = (PartitionForm) forms.deserialize(in, context);
             return form.partition();
         }
     }

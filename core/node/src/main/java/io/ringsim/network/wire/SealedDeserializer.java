@@ -6,15 +6,17 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Deserializes a value of a sealed type from an array of its subtype name and its content. */
 final class SealedDeserializer extends JsonDeserializer<Object> {
     private final Class<?> family;
-    private final Kinds kinds;
+    private final Map<String, LazyDeserializer> byName = new TreeMap<>();
 
     SealedDeserializer(Class<?> family) {
         this.family = family;
-        this.kinds = Kinds.of(family);
+        Kinds.of(family).types().forEach(kind -> byName.put(kind.getSimpleName(), new LazyDeserializer(kind)));
     }
 
     @Override
@@ -29,12 +31,13 @@ final class SealedDeserializer extends JsonDeserializer<Object> {
                     in, family.getSimpleName() + " is not an array that starts with a subtype name");
         }
         var name = in.getText();
-        var kind = kinds.findByName(name)
-                .orElseThrow(() -> JsonMappingException.from(
-                        in, family.getSimpleName() + " has no subtype '" + name + "' in this version"));
+        var kind = byName.get(name);
+        if (kind == null) {
+            throw JsonMappingException.from(
+                    in, family.getSimpleName() + " has no subtype '" + name + "' in this version");
+        }
         in.nextToken();
-        var value =
-                context.findRootValueDeserializer(context.constructType(kind)).deserialize(in, context);
+        var value = kind.deserialize(in, context);
         if (value == null || in.nextToken() != JsonToken.END_ARRAY) {
             throw JsonMappingException.from(in, name + " is null or has trailing data");
         }

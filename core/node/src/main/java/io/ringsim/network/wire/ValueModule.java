@@ -208,10 +208,10 @@ final class ValueModule extends Module {
     }
 
     private static final class OptionalDeserializer extends JsonDeserializer<Optional<?>> {
-        private final JavaType contentType;
+        private final LazyDeserializer content;
 
         OptionalDeserializer(JavaType contentType) {
-            this.contentType = contentType;
+            this.content = new LazyDeserializer(contentType);
         }
 
         @Override
@@ -227,7 +227,7 @@ final class ValueModule extends Module {
             if (in.nextToken() == JsonToken.END_ARRAY) {
                 return Optional.empty();
             }
-            var value = context.findRootValueDeserializer(contentType).deserialize(in, context);
+            var value = content.deserialize(in, context);
             if (in.nextToken() != JsonToken.END_ARRAY) {
                 throw JsonMappingException.from(in, "an optional value has more than one element");
             }
