@@ -17,8 +17,7 @@ if %RINGSIM_JAVA_VERSION% LSS 25 goto noJava
 
 rem No collector is selected, so that RINGSIM_JAVA_OPTS can select any.
 set "RINGSIM_FLAGS=-XX:TieredStopAtLevel=1"
-for %%c in (run shrink serve --plugin) do if "%~1"=="%%c" set "RINGSIM_FLAGS=-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=1000 -XX:Tier2InvokeNotifyFreqLog=16 -XX:Tier2BackedgeNotifyFreqLog=19"
-if "%~1"=="node" set "RINGSIM_FLAGS="
+for %%c in (run shrink serve node --plugin) do if "%~1"=="%%c" set "RINGSIM_FLAGS=-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=1000 -XX:Tier2InvokeNotifyFreqLog=16 -XX:Tier2BackedgeNotifyFreqLog=19"
 set "RINGSIM_FLAGS=%RINGSIM_FLAGS% --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
 
 rem The output is UTF-8. chcp would consume redirected input, so it reads from nul.
