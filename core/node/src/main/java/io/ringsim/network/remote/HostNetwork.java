@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Props;
+import akka.actor.typed.DispatcherSelector;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.data.Bytes;
@@ -39,6 +39,7 @@ public final class HostNetwork implements Network, AutoCloseable {
     private static final int FRAME_HEADER_BYTES = 2048;
 
     private static final String MAX_FRAME_SIZE_KEY = "akka.remote.artery.advanced.maximum-frame-size";
+    private static final String DISPATCHER_KEY = "akka.remote.artery.advanced.use-dispatcher";
 
     /**
      * A host to which this host has an open connection.
@@ -66,7 +67,9 @@ public final class HostNetwork implements Network, AutoCloseable {
         var behavior =
                 MessagingService.create(name, settings, canWatchRemote(config), bodyBytesMax(config), peers::set);
         this.serviceNames = ServiceNames.ID.apply(system);
-        this.service = system.systemActorOf(behavior, serviceNames.acquire(name), Props.empty());
+        // On Artery's threads, a frame changes pools less often, and busy actors cannot delay the service's heartbeats.
+        var dispatcher = DispatcherSelector.fromConfig(config.getString(DISPATCHER_KEY));
+        this.service = system.systemActorOf(behavior, serviceNames.acquire(name), dispatcher);
     }
 
     /** Creates this host's end of the network named {@code ring}. */

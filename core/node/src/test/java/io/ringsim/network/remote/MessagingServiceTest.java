@@ -141,6 +141,19 @@ class MessagingServiceTest {
     }
 
     @Test
+    void messagesAreDeliveredOnTheDispatcherOfArtery() {
+        network.attach(
+                A,
+                Letter.RADIO,
+                Inbox.ofDatagrams((from, letter) ->
+                        reported.getRef().tell(Thread.currentThread().getName())));
+
+        office.tell(new Frame.Envelope(greet(), 0, 0, B, A, "radio", "Letter", body("fine")));
+
+        assertThat(reported.receiveMessage()).contains("akka.remote.default-remote-dispatcher");
+    }
+
+    @Test
     void theHeartbeatRevealsTheLossOfTheLastMessage() {
         long line = greet();
         tell(line, 1, 0, "zero");
