@@ -26,7 +26,7 @@ import java.util.Arrays;
 final class FrameSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
     private static final int IDENTIFIER = 0x52_50_4F; // "RPO"; Akka reserves 0 to 40
     private static final int INITIAL_BUFFER_BYTES = 512;
-    private static final int UTF8_BYTES_PER_CHAR = 3;
+    private static final long UTF8_BYTES_PER_CHAR = 3;
 
     /** The most that an envelope's two numbers and five lengths take as varints. */
     private static final int ENVELOPE_NUMBERS_BYTES = 2 * 10 + 5 * 5;
@@ -131,7 +131,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
 
     /** Returns an upper bound of the bytes that an envelope adds to a frame. */
     static long maxSizeOf(Frame.Envelope envelope) {
-        long characters = envelope.from().value().length()
+        int characters = envelope.from().value().length()
                 + envelope.to().value().length()
                 + envelope.channel().length()
                 + envelope.kind().length();
