@@ -1,13 +1,16 @@
 package io.ringsim.agent;
 
+import static java.util.Collections.emptyMap;
+import static java.util.Collections.emptySet;
+import static java.util.Collections.singleton;
+import static java.util.Collections.singletonMap;
+
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Field;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +30,9 @@ public final class ThreadFields {
     public static Object open(String name) throws IOException, ReflectiveOperationException {
         var jar = ThreadFields.class.getProtectionDomain().getCodeSource().getLocation();
         try (var loader = new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader())) {
-            var opens = Map.of("java.lang", Set.of(loader.getUnnamedModule()));
+            var opens = singletonMap("java.lang", singleton(loader.getUnnamedModule()));
             Objects.requireNonNull(instrumentation)
-                    .redefineModule(Thread.class.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of());
+                    .redefineModule(Thread.class.getModule(), emptySet(), emptyMap(), opens, emptySet(), emptyMap());
             var copy = loader.loadClass(ThreadFields.class.getName());
             return copy.getMethod("accessibleField", String.class).invoke(null, name);
         }
