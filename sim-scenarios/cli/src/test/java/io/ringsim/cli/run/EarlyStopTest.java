@@ -67,6 +67,11 @@ class EarlyStopTest {
         return CommandResult.with(runner, "", line.toArray(String[]::new));
     }
 
+    /** Returns the standard error without the progress lines, which depend on the speed of the machine. */
+    private static List<String> notesOf(CommandResult result) {
+        return result.err().lines().filter(line -> !line.startsWith("long: ")).toList();
+    }
+
     private void copyRun(String changedFile, UnaryOperator<String> change) throws IOException {
         for (var name : List.of("verdict.json", "events.ndjson", "scenario.lock.yaml", "checkpoints.json")) {
             var text = Files.readString(stored().resolve(name));
@@ -92,7 +97,9 @@ class EarlyStopTest {
 
         assertThat(whole.exitCode()).as(whole.err()).isZero();
         assertThat(whole.out().lines()).hasSizeGreaterThan(2);
-        assertThat(stopped).isEqualTo(whole);
+        assertThat(stopped.exitCode()).as(stopped.err()).isZero();
+        assertThat(stopped.out()).isEqualTo(whole.out());
+        assertThat(notesOf(stopped)).isEqualTo(notesOf(whole));
         assertThat(replays.getFirst().virtualTime()).isGreaterThan(Duration.ofSeconds(40));
         assertThat(replays.getLast().virtualTime()).isLessThan(Duration.ofSeconds(30));
     }
