@@ -232,7 +232,8 @@ public record StreamingSettings(
 
     /**
      * {@return the defaults of Cassandra 2.1} These are 200 Mbit/s, 3 retries and a socket timeout of 24 hours
-     * ({@code Config#streaming_socket_timeout_in_ms}, since 2.1.15). There are no keep-alive messages: the timeout is the {@code SO_TIMEOUT} of each read in {@code ConnectionHandler}.
+     * ({@code Config#streaming_socket_timeout_in_ms}, since 2.1.15). There are no keep-alive messages: the timeout is
+     * the {@code SO_TIMEOUT} of each read in {@code ConnectionHandler}.
      */
     public static StreamingSettings profile21() {
         return new StreamingSettings(

@@ -26,7 +26,7 @@
  *
  * <p><b>Termination.</b> Each end of a session ends at most once. A session fails on a failure
  * message from the peer, a lost connection, a silent peer ({@code streaming_socket_timeout}) or lack of progress
- * for 12 hours. As in Cassandra, a profile before 4.1 has no such limit, so its session with a live peer can wait for ever.
+ * for 12 hours. A profile before 4.1 has no limit on progress, so its session with a live peer can wait for ever.
  * Either both ends complete, or at least one end fails.
  */
 @API(status = API.Status.INTERNAL)

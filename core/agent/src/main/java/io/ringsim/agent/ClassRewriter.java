@@ -114,10 +114,10 @@ final class ClassRewriter extends ClassVisitor {
     }
 
     /**
-     * Adds the bridges, and overrides to subclasses of JDK classes. A {@code CompletableFuture} subclass, such as the one that Akka's
-     * Java API returns, gets a {@code defaultExecutor} that avoids the common pool. A {@code Thread} subclass gets a
-     * {@code start} that calls the hook, because calls that name the subclass are not redirected. The classes
-     * of {@link Rules#needsFixedHash} get a constant {@code hashCode}.
+     * Adds the bridges, and overrides to subclasses of JDK classes. A {@code CompletableFuture} subclass, such as the
+     * one that Akka's Java API returns, gets a {@code defaultExecutor} that avoids the common pool. A {@code Thread}
+     * subclass gets a {@code start} that calls the hook, because calls that name the subclass are not redirected. The
+     * classes of {@link Rules#needsFixedHash} get a constant {@code hashCode}.
      */
     @Override
     public void visitEnd() {

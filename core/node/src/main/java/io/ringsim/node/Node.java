@@ -42,8 +42,7 @@ import org.apiguardian.api.API;
  *
  * <p>On startup, the node loads its saved state and discovers the ring. A former member then announces NORMAL again,
  * unless it was removed in the meantime, which only profile {@code ringsim} checks. A decommissioned node stays out of
- * the ring. Any other node waits for a request that makes it join.
- * This actor is the only writer of the saved state.
+ * the ring. Any other node waits for a request that makes it join. This actor is the only writer of the saved state.
  *
  * <p>This class is the protocol and the receive table. {@code NodeWiring} builds the parts, {@code NodeOperations} runs the
  * operations, {@code NodeLifecycle} changes the mode, and {@code MetadataEffects} applies the metadata log.

@@ -35,7 +35,8 @@ import org.immutables.value.Value;
  * @param resumable whether a retry skips the ranges that were received before a failure, as in Cassandra 2.2 and later
  *     (default true)
  * @param resetBootstrapProgress whether a join discards the progress of earlier attempts when the process begins it
- *     ({@code cassandra.reset_bootstrap_progress}). Since 5.0, every rebuild does too. Empty if the property is not set (the default)
+ *     ({@code cassandra.reset_bootstrap_progress}). Since 5.0, every rebuild does too. Empty if the property is not
+ *     set (the default)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
  * @param topologyProtocol how the ring changes its topology (default {@link TopologyProtocol#LOG})
  * @param quorumSources whether a change of the ring streams enough copies of each range that a write on a majority of its

@@ -311,7 +311,7 @@ public final class ThreadHooks {
     }
 
     public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
-        if (!isSimulated(thread) || millis < 0 || nanos < 0 || nanos >= TimeHooks.NANOS_PER_MILLI) {
+        if (!isSimulated(thread) || TimeHooks.isRejectedByJdk(millis, nanos)) {
             thread.join(millis, nanos); // rejects an invalid timeout
         } else {
             join(thread, WaitHooks.roundUpToMillis(millis, nanos));

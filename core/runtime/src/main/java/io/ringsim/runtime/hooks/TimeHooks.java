@@ -122,12 +122,15 @@ public final class TimeHooks {
     }
 
     public static void sleep(long millis, int nanos) throws InterruptedException {
-        boolean isRejectedByJdk = millis < 0 || nanos < 0 || nanos >= NANOS_PER_MILLI;
-        if (World.current() == null || isRejectedByJdk) {
+        if (World.current() == null || isRejectedByJdk(millis, nanos)) {
             Thread.sleep(millis, nanos);
         } else {
             sleep(Duration.ofMillis(millis).plusNanos(nanos));
         }
+    }
+
+    static boolean isRejectedByJdk(long millis, int nanos) {
+        return millis < 0 || nanos < 0 || nanos >= NANOS_PER_MILLI;
     }
 
     /** Replaces {@code Thread.yield}: runs other turns and advances virtual time by the minimum sleep. */

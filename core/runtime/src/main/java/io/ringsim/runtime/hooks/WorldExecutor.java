@@ -49,9 +49,8 @@ import org.jspecify.annotations.Nullable;
  * simulation's scheduling policy chooses only among the active tasks, so a single-threaded pool keeps submission order.
  *
  * <p>An exception from a task passed to {@code execute} ends the run, unless its thread has an uncaught exception
- * handler. An exception from a submitted task is stored in
- * its future. A task belongs to the simulated process that submitted it rather than to the one that created the pool,
- * because all processes share a pool in a static field.
+ * handler. An exception from a submitted task is stored in its future. A task belongs to the simulated process that
+ * submitted it rather than to the one that created the pool, because all processes share a pool in a static field.
  */
 final class WorldExecutor extends AbstractExecutorService implements World.Closing {
     /** The executor whose task the calling thread is running, if any. */
@@ -121,7 +120,10 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         }
     }
 
-    /** The policy of a pool with a fixed size, an unbounded queue and no callbacks. Without a size limit, each task gets a new thread. */
+    /**
+     * The policy of a pool with a fixed size, an unbounded queue and no callbacks. Without a size limit, each task gets
+     * a new thread.
+     */
     record FixedPolicy(
             int corePoolSize,
             boolean isShutdown,

@@ -68,7 +68,7 @@ public class WorldThreadPool extends ThreadPoolExecutor {
         super(core, maximum, keepAlive, unit, queue, factory, rejectionHandler);
     }
 
-    /** Takes the callbacks from the enclosing pool. */
+    /** Takes the maximum size and the callbacks from the enclosing pool. */
     private final class Policy extends ThreadPoolPolicy {
         /**
          * Whether this policy's simulation owns the pool. Only the owner uses the real queue and shuts the real pool
