@@ -151,6 +151,28 @@ class MessageTraceTest {
         assertThat(full.wasUsed()).isFalse();
     }
 
+    @Tag("full")
+    @Test
+    void aTraceIsIncompleteWhileAMessageThatItShowsHasNotArrived() {
+        var query =
+                new MessageTrace.Query(List.of("MUTATION"), Duration.ofSeconds(3), 100_000, true, false, false, false);
+        var lossy = ScenarioReader.read(
+                Source.of(
+                        "lossy.yaml",
+                        TEXT.formatted("ringsim", "uniform")
+                                + "  - { at: 2s, fault: loss, message: MUTATION, next: 1 }"),
+                Path.of("."),
+                List.of(),
+                new Problems());
+        var whole = new MessageTrace(SCENARIO, RUN, query);
+        var lacking = new MessageTrace(lossy, RUN, query);
+        new RingRunner().run(SCENARIO, 1, whole);
+        new RingRunner().run(lossy, 1, lacking);
+
+        assertThat(whole.isComplete(Duration.ofSeconds(4))).isTrue();
+        assertThat(lacking.isComplete(Duration.ofSeconds(4))).isFalse();
+    }
+
     private static List<String> lines(Scenario scenario, String... subjects) {
         var query = new MessageTrace.Query(List.of(subjects), Duration.ofDays(1), 100_000, true, false, false, false);
         var trace = new MessageTrace(scenario, RUN, query);

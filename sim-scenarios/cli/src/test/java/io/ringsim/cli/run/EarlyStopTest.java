@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
 class EarlyStopTest {
-    /** The hold delays the messages sent before 3 s by more events than lie between two progress reports. */
     private static final String SCENARIO = """
         ringsim: 1
         membership: gossip
