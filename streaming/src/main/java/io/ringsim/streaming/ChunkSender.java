@@ -143,7 +143,7 @@ final class ChunkSender {
             streams.tell(piece.progress());
         }
         if (piece.end() == outgoing.file().bytes()) {
-            pacer.onFileSent(flow);
+            pacer.onFileSent(flow, outgoing.file());
         }
         return piece;
     }

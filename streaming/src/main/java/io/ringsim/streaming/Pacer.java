@@ -84,7 +84,7 @@ public interface Pacer {
         return false;
     }
 
-    default void onFileSent(Flow flow) {}
+    default void onFileSent(Flow flow, StreamableFile file) {}
 
     /** Returns whether a table has no bytes that a data channel could carry. */
     default boolean isSizeOnly(TableId table) {

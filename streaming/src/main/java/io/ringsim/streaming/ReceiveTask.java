@@ -195,8 +195,11 @@ final class ReceiveTask {
     }
 
     private Behavior<Command> onVisible(Visible visible) {
+        int received = filesBySequence.values().stream()
+                .mapToInt(StreamableFile::sstableCount)
+                .sum();
         Assertion.FILES_ARE_COMMITTED_ONCE.require(
-                visible.sstables() <= filesBySequence.size(), "%s has more SSTables than files", id);
+                visible.sstables() <= received, "%s has more SSTables than files", id);
         Probe.FILES_ADDED.reach();
         session.tell(new StreamSession.TableReceived(id.table()));
         return Behaviors.stopped();

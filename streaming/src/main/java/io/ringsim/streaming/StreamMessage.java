@@ -358,7 +358,12 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
         /** Returns true if the entire SSTable is sent, component by component. */
         public boolean isEntire() {
-            return components > 1;
+            return components > sstableCount();
+        }
+
+        /** Returns the number of SSTables in the file, which is 1 unless it is a bundle. */
+        public int sstableCount() {
+            return StreamableFile.sstableCountOf(sstable);
         }
     }
 

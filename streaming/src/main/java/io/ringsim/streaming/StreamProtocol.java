@@ -54,7 +54,7 @@ public enum StreamProtocol {
     }
 
     /** Returns true if each file is sent only after the previous file is acknowledged. */
-    boolean sendsOneByOne() {
+    public boolean sendsOneByOne() {
         return this == V0_6;
     }
 }

@@ -50,7 +50,7 @@ record PlaygroundScript(Scenario scenario, List<String> steps) {
         var scenario = ScenarioGenerator.generate(source, seed).withSeed(seed);
         // Sampling is disabled because it ends some time before each step. With sampling, adding a step would change
         // the part of the run that the user has already seen.
-        return new PlaygroundScript(scenario.withModel(scenario.model().withoutSampling()));
+        return new PlaygroundScript(scenario.withModel(scenario.model().withEveryRequestAndFile()));
     }
 
     /**

@@ -23,6 +23,7 @@ import io.ringsim.scenario.condition.MessageArrives;
 import io.ringsim.scenario.fault.CorruptFile;
 import io.ringsim.scenario.fault.FilePart;
 import io.ringsim.scenario.fault.MessageSelector;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.streaming.StreamMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,7 +114,7 @@ public final class EveryMessage implements RunListener, MessageFilter {
                     file, MessageTrial.KEY + " cannot be used with random steps", "remove faults and operations");
         }
         var recorder = new EveryMessage();
-        var run = runner.run(scenario, seed, recorder);
+        var run = runner.run(scenario.withModel(scenario.model().without(Shortcut.BUNDLE_FILES)), seed, recorder);
         if (recorder.targets.isEmpty() && run.reason().isEmpty()) {
             throw BadInputException.in(
                     file,

@@ -24,6 +24,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.Recovery;
 import io.ringsim.spi.SessionRecord;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.TableShape;
 import io.ringsim.streaming.Pacer;
@@ -186,7 +187,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 session.sent().durableFiles() + session.received().durableFiles(),
                 Stream.of(session.sent(), session.received())
                         .flatMap(side -> side.files().stream())
-                        .filter(file -> file.isDurable() && file.components() > 1)
+                        .filter(file ->
+                                file.isDurable() && file.components() > StreamableFile.sstableCountOf(file.sstable()))
                         .mapToInt(SessionRecord.File::components)
                         .sum(),
                 session.failure().isPresent(),

@@ -94,8 +94,9 @@ enum RewriteCost {
                 double rewriteCost = cost.applyAsDouble(ring.disks().shapeOf(file.table()));
                 long throttle = outboundThrottle(ring, flow.from, step.run().started(), file);
                 long writeRate = receiver.storage().writeBytesPerSecond();
-                receiveNanos.accept(
-                        (double) receiver.costs().receiveNanos(header.bytes(), header.isEntire(), rewriteCost));
+                double nanos = (double) receiver.costs().receiveNanos(header.bytes(), header.isEntire(), rewriteCost);
+                int count = header.sstableCount();
+                receiveNanos.combine(new DoubleSummaryStatistics(count, nanos / count, nanos / count, nanos));
                 throttleNanos.merge(flow.from, (double) DiskQueue.nanosFor(header.bytes(), throttle), Double::sum);
                 diskNanos.merge(flow.to, (double) DiskQueue.nanosFor(header.bytes(), writeRate), Double::sum);
             }

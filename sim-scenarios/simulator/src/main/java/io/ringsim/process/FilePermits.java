@@ -71,12 +71,12 @@ final class FilePermits {
         this.takesSeveralPermits = takesSeveralPermits;
     }
 
-    /** Records a file that a session will send, with the CPU time that the receiver needs for it. */
-    void onQueued(Flow flow, double cpuNanos) {
+    /** Records a file or a bundle that a session will send, with the CPU time that the receiver needs for it. */
+    void onQueued(Flow flow, int fileCount, double cpuNanos) {
         var session = sessions.computeIfAbsent(flow, Session::new);
-        session.unsentFileCount++;
+        session.unsentFileCount += fileCount;
         session.totalCpuNanos += cpuNanos;
-        session.largestFileCpuNanos = Math.max(session.largestFileCpuNanos, cpuNanos);
+        session.largestFileCpuNanos = Math.max(session.largestFileCpuNanos, cpuNanos / fileCount);
     }
 
     /**
@@ -132,13 +132,13 @@ final class FilePermits {
         return waitingSessions.stream().anyMatch(session -> session.flow.equals(flow));
     }
 
-    void onSent(Flow flow) {
+    void onSent(Flow flow, int fileCount) {
         var session = sessions.get(flow);
         if (session != null) {
             session.hasSent = true;
-            session.unsentFileCount--;
-            session.permittedFileCount--;
-            if (session.permittedFileCount == 0) {
+            session.unsentFileCount -= fileCount;
+            session.permittedFileCount -= fileCount;
+            if (session.permittedFileCount <= 0) {
                 release(session);
             }
         }

@@ -432,7 +432,7 @@ final class StreamPacer implements Pacer {
     public void onFileQueued(Flow flow, StreamableFile file) {
         if (ring.settings().streaming().protocol() == StreamProtocol.V4_1) {
             permits.computeIfAbsent(flow.from(), this::newPermits)
-                    .onQueued(flow, file.bytes() * receiverNanosPerByte(flow, file));
+                    .onQueued(flow, file.sstableCount(), file.bytes() * receiverNanosPerByte(flow, file));
         }
     }
 
@@ -482,8 +482,8 @@ final class StreamPacer implements Pacer {
     }
 
     @Override
-    public void onFileSent(Flow flow) {
-        permitsOf(flow).ifPresent(flowPermits -> flowPermits.onSent(flow));
+    public void onFileSent(Flow flow, StreamableFile file) {
+        permitsOf(flow).ifPresent(flowPermits -> flowPermits.onSent(flow, file.sstableCount()));
     }
 
     private Optional<FilePermits> permitsOf(Flow flow) {

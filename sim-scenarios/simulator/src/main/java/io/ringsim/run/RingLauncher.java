@@ -82,6 +82,9 @@ final class RingLauncher {
         if (!scenario.model().shortcuts().contains(Shortcut.SKIP_STEADY_UPDATES)) {
             emptyRing.limitIdleTick(Duration.ZERO);
         }
+        if (BundlingRules.allowsBundles(scenario)) {
+            emptyRing.disks().sized().bundles().enable();
+        }
         assertions.observe(emptyRing);
         listener.beforeStart(emptyRing);
     }

@@ -70,10 +70,10 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     private boolean hasEnded;
 
     public ScriptedRun(Scenario scenario, long seed, RunListener listener) {
-        // The steps of a test are not known in advance, so its clients send every request.
+        // The steps of a test are not known in advance, so any of them may observe a request or a file.
         var scenarioWithProfile = scenario.withProfileFor(seed);
         run = new RingRun(
-                scenarioWithProfile.withModel(scenarioWithProfile.model().withoutSampling()),
+                scenarioWithProfile.withModel(scenarioWithProfile.model().withEveryRequestAndFile()),
                 seed,
                 listener,
                 UnaryOperator.identity());

@@ -101,11 +101,16 @@ public record Model(
         }
     }
 
-    /** Returns a copy in which the clients send every request. */
-    public Model withoutSampling() {
+    /** Returns a copy for a run with steps that are not known in advance: each request and each file is sent by itself. */
+    public Model withEveryRequestAndFile() {
+        return without(Shortcut.SAMPLE_REQUESTS).without(Shortcut.BUNDLE_FILES);
+    }
+
+    /** Returns a copy in which a shortcut is off. */
+    public Model without(Shortcut shortcut) {
         var keptShortcuts = EnumSet.allOf(Shortcut.class);
         keptShortcuts.retainAll(shortcuts);
-        keptShortcuts.remove(Shortcut.SAMPLE_REQUESTS);
+        keptShortcuts.remove(shortcut);
         return withShortcuts(keptShortcuts);
     }
 

@@ -7,6 +7,9 @@ public enum Shortcut {
     /** Streams and cleanups of size-only tables move many chunks at a time. */
     LARGE_STEPS,
 
+    /** Streams of size-only tables send many small files as one. */
+    BUNDLE_FILES,
+
     /** Gossip rounds and load broadcasts are skipped while nothing changes. */
     SKIP_QUIET_GOSSIP,
 

@@ -130,7 +130,7 @@ class ShortcutAgreementTest {
     private static int nightlySeeds(Shortcut shortcut) {
         return switch (shortcut) {
             case LARGE_STEPS -> 60;
-            case SKIP_QUIET_GOSSIP, SKIP_STEADY_UPDATES -> 20;
+            case BUNDLE_FILES, SKIP_QUIET_GOSSIP, SKIP_STEADY_UPDATES -> 20;
             case SAMPLE_REQUESTS -> 10;
         };
     }

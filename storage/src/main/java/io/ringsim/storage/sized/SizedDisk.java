@@ -456,7 +456,9 @@ public final class SizedDisk {
     /** Makes all sealed files live and deletes the unsealed ones. Returns the number of new SSTables. */
     int commitStream(StreamStore.Commit commit) {
         var id = commit.id();
-        var sealed = incoming.remove(id);
+        var sealed = incoming.remove(id).stream()
+                .flatMap(file -> ring.bundles().partsOf(file).stream())
+                .toList();
         commit.requireSelection(sealed);
         incoming.kept().onCommitted(id, commit.incomplete(), now());
         var contents = sealed.stream().map(StreamableFile::data).toList();

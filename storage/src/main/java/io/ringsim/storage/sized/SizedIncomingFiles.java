@@ -136,8 +136,8 @@ final class SizedIncomingFiles {
 
     void seal(ReceiveId id, int sequence, StreamableFile file) {
         discard(id, sequence);
-        filesOf(id).put(sequence, new Temporary(file.data().bytes(), Optional.of(file)));
-        bytes += file.data().bytes();
+        filesOf(id).put(sequence, new Temporary(file.stored(), Optional.of(file)));
+        bytes += file.stored();
     }
 
     /** Removes all incoming files of one table and session, and returns the sealed ones. */

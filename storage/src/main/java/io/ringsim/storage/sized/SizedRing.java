@@ -30,6 +30,7 @@ public final class SizedRing {
     private final Set<FileIdentity> leveledFiles = new HashSet<>();
 
     private final DiskForecast forecast;
+    private final Bundles bundles = new Bundles();
     private Runnable flush = () -> {};
 
     public SizedRing(List<TableLayout> tables) {
@@ -80,6 +81,10 @@ public final class SizedRing {
     /** Returns whether the SSTable sizes of any table are uncertain or assumed. */
     boolean hasUnknownSizes() {
         return hasUnknownSizes;
+    }
+
+    public Bundles bundles() {
+        return bundles;
     }
 
     public DiskForecast forecast() {

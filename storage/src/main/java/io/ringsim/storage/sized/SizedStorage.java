@@ -21,9 +21,11 @@ import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.KeptFiles;
 import io.ringsim.storage.StreamStore;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.storage.SuspendedRanges;
 import io.ringsim.storage.disk.DiskQueue;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,8 +83,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private StorageSettings settings;
     private final Clock clock;
 
-    /** For each selection ID, how often each SSTable was selected for streaming and is not released yet. */
-    private final SortedMap<String, Map<SizedSSTable.Id, Integer>> selections = new TreeMap<>();
+    /** For each selection ID, the files that are not released yet, by their names. An SSTable can be selected repeatedly. */
+    private final SortedMap<String, Map<SizedSSTable.Id, List<StreamableFile>>> selections = new TreeMap<>();
 
     /** The reference count of each SSTable that is selected for streaming. */
     private final Map<SizedSSTable.Id, Integer> references = new LinkedHashMap<>();
@@ -197,7 +199,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onRead(StreamStore.Read read) {
-        if (!references.containsKey(new SizedSSTable.Id(read.table(), read.sstable()))) {
+        if (unreleased(read.selection(), read.table(), read.sstable()).isEmpty()) {
             read.replyTo()
                     .tell(new StreamStore.IoFailed(
                             read.sstable() + " of " + read.table() + " is no longer selected for streaming"));
@@ -272,34 +274,50 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             return this;
         }
         var files = disk.select(select);
-        var selected = new LinkedHashMap<SizedSSTable.Id, Integer>();
-        files.forEach(file -> selected.merge(new SizedSSTable.Id(file.table(), file.sstable()), 1, Integer::sum));
-        selected.forEach((reference, count) -> references.merge(reference, count, Integer::sum));
+        files.forEach(file -> references.merge(idOf(file), 1, Integer::sum));
+        var joined = disk.ring().bundles().join(files);
+        var selected = new LinkedHashMap<SizedSSTable.Id, List<StreamableFile>>();
+        joined.forEach(file ->
+                selected.computeIfAbsent(idOf(file), _ -> new ArrayList<>()).add(file));
         selections.put(select.selection(), selected);
-        select.replyTo().tell(new StreamStore.Selected(files));
+        select.replyTo().tell(new StreamStore.Selected(joined));
         return this;
     }
 
+    private static SizedSSTable.Id idOf(StreamableFile file) {
+        return new SizedSSTable.Id(file.table(), file.sstable());
+    }
+
+    private List<StreamableFile> unreleased(String selection, TableId table, String name) {
+        return selections
+                .getOrDefault(selection, Collections.emptyMap())
+                .getOrDefault(new SizedSSTable.Id(table, name), List.of());
+    }
+
     private Behavior<LocalStore.Command> onRelease(StreamStore.Release release) {
-        var reference = new SizedSSTable.Id(release.table(), release.sstable());
-        var selected = selections.get(release.selection());
-        if (selected != null && selected.containsKey(reference)) {
-            selected.computeIfPresent(reference, (any, count) -> count == 1 ? null : count - 1);
-            release(reference, /* count= */ 1);
+        var files = unreleased(release.selection(), release.table(), release.sstable());
+        if (!files.isEmpty()) {
+            release(files.removeFirst());
         }
         return this;
     }
 
     private Behavior<LocalStore.Command> onReleaseAll(StreamStore.ReleaseAll release) {
-        selections.getOrDefault(release.selection(), Collections.emptyMap()).forEach(this::release);
+        selections
+                .getOrDefault(release.selection(), Collections.emptyMap())
+                .values()
+                .forEach(files -> files.forEach(this::release));
         selections.remove(release.selection());
         return this;
     }
 
-    private void release(SizedSSTable.Id reference, int count) {
-        if (references.merge(reference, -count, Integer::sum) == 0) {
-            references.remove(reference);
-            disk.release(reference);
+    private void release(StreamableFile file) {
+        for (var part : disk.ring().bundles().partsOf(file)) {
+            var reference = idOf(part);
+            if (references.merge(reference, -1, Integer::sum) == 0) {
+                references.remove(reference);
+                disk.release(reference);
+            }
         }
     }
 
@@ -339,19 +357,20 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             return verify(seal);
         }
         // The receiver builds the components that were not sent.
-        long missingBytes = seal.file().data().bytes() - disk.incoming().receivedBytes(seal.id(), seal.sequence());
+        long missingBytes = seal.file().stored() - disk.incoming().receivedBytes(seal.id(), seal.sequence());
         if (!hasRoomFor(missingBytes)) {
             seal.replyTo().tell(NO_SPACE);
         } else {
             disk.incoming().seal(seal.id(), seal.sequence(), seal.file());
-            replyAfter(syncNanos(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
+            replyAfter(
+                    seal.file().sstableCount() * syncNanos(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
         }
         return this;
     }
 
     /** Charges the time to read a kept file, whose checksums a real store verifies. */
     private Behavior<LocalStore.Command> verify(StreamStore.Seal seal) {
-        long nanos = DiskQueue.nanosFor(seal.file().data().bytes(), settings.readBytesPerSecond());
+        long nanos = DiskQueue.nanosFor(seal.file().stored(), settings.readBytesPerSecond());
         replyAfter(nanos, seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
         return this;
     }

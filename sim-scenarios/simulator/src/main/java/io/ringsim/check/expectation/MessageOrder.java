@@ -95,6 +95,7 @@ record MessageOrder(List<Entry> messages, List<NodeId> between, boolean isExact)
         var verbs = messageTypes().stream().flatMap(type -> Verb.named(type).stream());
         return switch (shortcut) {
             case LARGE_STEPS -> verbs.anyMatch(verb -> verb == Verb.CHUNK || verb == Verb.CREDIT);
+            case BUNDLE_FILES -> true;
             case SKIP_QUIET_GOSSIP -> verbs.anyMatch(Verb::isMembership);
             case SKIP_STEADY_UPDATES, SAMPLE_REQUESTS -> false;
         };

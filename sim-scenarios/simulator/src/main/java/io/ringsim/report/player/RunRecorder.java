@@ -10,6 +10,7 @@ import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.StateChange;
 import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.Impact;
+import io.ringsim.storage.StreamableFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,7 +108,7 @@ public final class RunRecorder {
                         at,
                         node,
                         event.message(),
-                        /* count= */ 1,
+                        /* count= */ StreamableFile.sstableCountOf(event.file()),
                         event.bytes(),
                         String.join(", ", parts),
                         event.isRetry(),

@@ -148,7 +148,7 @@ public final class ScenarioGenerator {
     }
 
     /**
-     * Turns off request sampling, so that clients send every request. Also drops the time that is added after the
+     * Turns off request sampling and bundles, which could hide a bug. Also drops the time that is added after the
      * timeline to measure background traffic, unless the scenario sets that time or has an expectation on a metric.
      */
     private static Scenario tuneForBugSearch(Scenario scenario) {
@@ -156,7 +156,7 @@ public final class ScenarioGenerator {
         boolean keepsLimit = !scenario.hasBackgroundTraffic()
                 || !limits.after().equals(Limits.DEFAULTS.after())
                 || scenario.expect().stream().anyMatch(Expectation::isMetricBound);
-        return scenario.withModel(scenario.model().withoutSampling())
+        return scenario.withModel(scenario.model().withEveryRequestAndFile())
                 .withLimits(keepsLimit ? limits : new Limits(limits.virtual(), limits.events(), Duration.ZERO));
     }
 }
