@@ -37,6 +37,7 @@ class InterruptTest {
         ring: { datacenters: { dc1: { nodes: 6, num_tokens: 16 } } }
         keyspaces: { k: { replication: { class: SimpleStrategy, replication_factor: 3 },
           tables: { t: { data_per_node: 1500GiB, sstables: 500 } } } }
+        model: { shortcuts: { bundle_files: false } }
         timeline: [ { at: 1s, do: bootstrap, node: n7 } ]
         limits: { virtual: 9000h, events: 9000M }
         """;

@@ -65,7 +65,8 @@ public final class ChangingStreams {
     private String generate(Shortcut shortcut) {
         boolean hasTraffic = shortcut == Shortcut.SKIP_STEADY_UPDATES || random.nextInt(4) == 0;
         boolean hasClients = shortcut == Shortcut.SAMPLE_REQUESTS;
-        boolean startsLate = shortcut != Shortcut.LARGE_STEPS || random.nextInt(4) == 0;
+        boolean hasBundles = shortcut == Shortcut.BUNDLE_FILES;
+        boolean startsLate = (shortcut != Shortcut.LARGE_STEPS && !hasBundles) || random.nextInt(4) == 0;
         var profile = pick("ringsim", "ringsim", "2.1", "5.0");
         var operation = OPERATIONS.get(random.nextInt(OPERATIONS.size()));
 
@@ -77,13 +78,13 @@ public final class ChangingStreams {
                     "stream_chunk_size: 4MiB"));
         }
         timeline.add("name: operation, at: " + (startsLate ? "13m, " : "1s, ") + operation.step());
-        if (random.nextBoolean()) {
+        if (random.nextBoolean() && !hasBundles) {
             addPolicy();
         }
         for (int dip = random.nextInt(3); dip > 0; dip--) {
             addDip("dip" + dip, operation, profile);
         }
-        if (random.nextBoolean()) {
+        if (random.nextBoolean() && !hasBundles) {
             addFault(operation);
         }
         return """
@@ -103,7 +104,7 @@ public final class ChangingStreams {
                 """.formatted(
                         profile,
                         random.nextInt(200, 3000),
-                        random.nextInt(1, 5),
+                        hasBundles ? random.nextInt(210, 400) : random.nextInt(1, 5),
                         hasTraffic ? ", reads: 500/s, writes: 100/s, row: 1KiB" : "",
                         hasClients ? "workload: { table: shop.probe, rate: 7/s, for: 14m, consistency: ONE }" : "",
                         String.join(", ", model),

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -127,6 +128,18 @@ class ShortcutAgreementTest {
         assertThat(differences(fast, plain, Shortcut.LARGE_STEPS)).isEmpty();
     }
 
+    @Test
+    void aPolicySeesEachFile() {
+        var text = """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 2 } } }
+                model: { stream_policy: dips }
+                """;
+        var scenario = ScenarioReader.read(Source.of("s.yaml", text), Path.of("."), List.of(), new Problems());
+
+        assertThat(BundlingRules.allowsBundles(scenario)).isFalse();
+    }
+
     private static int nightlySeeds(Shortcut shortcut) {
         return switch (shortcut) {
             case LARGE_STEPS -> 60;
@@ -160,6 +173,9 @@ class ShortcutAgreementTest {
             }
             compare(other.operation() + ", seconds of sessions", sessionSeconds(one), sessionSeconds(other), found);
             compare(other.operation() + ", bytes", bytes(one), bytes(other), found);
+            if (shortcut == Shortcut.BUNDLE_FILES && files(one) != files(other)) {
+                found.add(other.operation() + ", files: " + files(one) + " instead of " + files(other));
+            }
         }
         return found;
     }
@@ -185,6 +201,12 @@ class ShortcutAgreementTest {
                 .mapToDouble(session -> session.ended().minus(session.started()).toNanos() / 1e9)
                 .max()
                 .orElse(0);
+    }
+
+    private static long files(RunResult.OperationRun operation) {
+        return operation.sessions().stream()
+                .mapToLong(session -> session.filesSent() + session.filesReceived())
+                .sum();
     }
 
     private static double bytes(RunResult.OperationRun operation) {

@@ -19,6 +19,12 @@ public final class Bundles {
     private static final int PARTS_MAX = 64;
 
     /**
+     * A bundle has at most this part of the sender's SSTables, because it keeps them on disk until it is acknowledged. The
+     * limit is the same for all sessions of a sender, so that they take turns in the same proportions as with single files.
+     */
+    private static final int PART_OF_STORE = 50;
+
+    /**
      * A bundle has at most this part of the remaining files. The last fsyncs, and the last turns of sessions that share a
      * sender, decide when a session ends, so the last files are sent singly.
      */
@@ -35,17 +41,18 @@ public final class Bundles {
     }
 
     /** Returns the files in their order, with consecutive small ones joined. */
-    List<StreamableFile> join(List<StreamableFile> files) {
+    List<StreamableFile> join(List<StreamableFile> files, SizedStore sender) {
         if (!isEnabled || files.size() <= FILES_MIN) {
             return files;
         }
         long smallBytes = files.stream().mapToLong(StreamableFile::bytes).sum() / FILES_MIN;
+        int partsMax = Math.min(PARTS_MAX, sender.sstableCount() / PART_OF_STORE);
         var joined = new ArrayList<StreamableFile>();
         int start = 0;
         while (start < files.size()) {
             var first = files.get(start);
             var parts = files.subList(start, files.size()).stream()
-                    .limit(Math.min(PARTS_MAX, (files.size() - start) / PART_OF_REST))
+                    .limit(Math.min(partsMax, (files.size() - start) / PART_OF_REST))
                     .takeWhile(file -> file.bytes() <= smallBytes && isAlike(file, first))
                     .toList();
             var next = parts.size() > 1 ? register(parts) : first;

@@ -275,7 +275,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
         var files = disk.select(select);
         files.forEach(file -> references.merge(idOf(file), 1, Integer::sum));
-        var joined = disk.ring().bundles().join(files);
+        var joined = disk.ring().bundles().join(files, disk.store());
         var selected = new LinkedHashMap<SizedSSTable.Id, List<StreamableFile>>();
         joined.forEach(file ->
                 selected.computeIfAbsent(idOf(file), _ -> new ArrayList<>()).add(file));

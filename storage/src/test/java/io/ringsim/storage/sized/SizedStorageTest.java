@@ -129,6 +129,43 @@ class SizedStorageTest {
                         new Maintenance.OpenResources(0, 0, 0));
     }
 
+    private List<StreamableFile> selectBundles(ActorRef<LocalStore.Command> store) {
+        disk.ring().bundles().enable();
+        return ((StreamStore.Selected) tell(store, SizedStorageTest::select).getFirst()).files();
+    }
+
+    @Test
+    void aBundleHoldsItsSSTablesUntilItIsReleased() {
+        disk = SizedTables.disk(SizedTables.evenly(TABLE, 500 * MIB, 500, ALL), Compaction.SIZE_TIERED);
+        var store = start();
+
+        var files = selectBundles(store);
+        store.tell(new StreamStore.Release("s", TABLE, files.getFirst().sstable()));
+        tell(store, Maintenance.GetOpenResources::new);
+
+        assertThat(files).hasSizeLessThan(100).noneMatch(StreamableFile::isEntire);
+        assertThat(files.getFirst().sstable()).isEqualTo("nb-1-big-Data.db and 9 more");
+        assertThat(files.getLast().sstableCount()).isOne();
+        assertThat(answers).contains(new Maintenance.OpenResources(490, 0, 0));
+    }
+
+    @Test
+    void eachPartOfABundleCostsAnFsyncAndBecomesAnSSTable() {
+        disk = SizedTables.disk(SizedTables.evenly(TABLE, 500 * MIB, 500, ALL), Compaction.SIZE_TIERED);
+        var store = start();
+        var bundle = selectBundles(store).getFirst();
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
+        long start = simulation.clock().nanos();
+
+        tell(store, replyTo -> new StreamStore.Seal(RECEIVING, 0, bundle, replyTo));
+        long sealNanos = simulation.clock().nanos() - start;
+        tell(store, replyTo -> new StreamStore.Commit(RECEIVING, List.of(), bundle.identity(), replyTo));
+
+        assertThat(sealNanos)
+                .isEqualTo(10 * StorageSettings.defaults().syncTime().toNanos());
+        assertThat(answers).contains(new StreamStore.Committed(RECEIVING, 10));
+    }
+
     @Test
     void receivedFilesBecomeVisibleAtomically() {
         var store = start();
