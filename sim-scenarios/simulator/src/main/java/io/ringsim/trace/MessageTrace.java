@@ -146,6 +146,7 @@ public final class MessageTrace implements RunListener {
 
     private long matchCount;
     private long omittedCount;
+    private boolean hasBundles;
 
     /**
      * Creates a trace for the replay of a run.
@@ -178,6 +179,11 @@ public final class MessageTrace implements RunListener {
                 && inFlight.isEmpty()
                 && round.filter(GossipRound::awaitsReply).isEmpty()
                 && (sessions.isEmpty() || sessionChoice.orElseThrow().isFinal(now));
+    }
+
+    /** Returns whether several small files were sent as one, up to the query's time limit. */
+    public boolean hasBundles() {
+        return hasBundles;
     }
 
     /** Returns whether {@link #rows} has abbreviated a text. */
@@ -354,6 +360,8 @@ public final class MessageTrace implements RunListener {
             if (query.isRound()) {
                 followRound(new Sent(ring.now(), from, to, message, Optional.empty()), filter);
             } else if (isWithinTimeLimit(ring.now())) {
+                hasBundles |= message instanceof StreamMessage.File file
+                        && file.header().sstableCount() > 1;
                 var sent = new Sent(
                         ring.now(), from, to, message, requests.recordAndFindReferenced(from, to, channel, message));
                 if (!filter.matches(sent)) {

@@ -229,6 +229,10 @@ public final class TraceCommand implements Callable<Integer> {
             shell.printErr("Omitted " + Amounts.count(trace.omittedCount(), "message")
                     + " of gossip and streamed file data; use --all to include them.");
         }
+        if (trace.hasBundles()) {
+            shell.printErr("Small files were sent in bundles. To trace each file, run the scenario with"
+                    + " --set model.shortcuts.bundle_files=false.");
+        }
         if (trace.isAbbreviated()) {
             shell.printErr("Long lists and values are abbreviated; use --full to print all of them.");
         }

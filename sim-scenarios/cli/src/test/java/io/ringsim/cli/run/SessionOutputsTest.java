@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,6 +51,27 @@ class SessionOutputsTest {
     @MethodSource("faultCells")
     void theOutputsOfEachFaultAgree(String cell) throws IOException {
         assertOutputsAgree(cell);
+    }
+
+    @Tag("full")
+    @Test
+    void theOutputsCountEachFileOfABundle(@TempDir Path input) throws IOException {
+        var file = Files.writeString(input.resolve("bundles.yaml"), """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 2, num_tokens: 4 } } }
+                keyspaces:
+                  shop:
+                    replication: { class: SimpleStrategy, replication_factor: 1 }
+                    tables: { clicks: { data_per_node: 500MiB, sstables: 500 } }
+                timeline: [{ at: 1s, do: decommission, node: n2 }]
+                expect: [{ metric: files, min: 500, max: 500 }]
+                """);
+
+        assertOutputsAgree(file.toString());
+        var trace = CommandResult.with("trace", onlyRunFolder().toString(), "FILE", "--last", "100");
+
+        assertThat(trace.out()).contains("SSTable nb-1-big-Data.db and 9 more");
+        assertThat(trace.err()).contains("sent in bundles", "model.shortcuts.bundle_files=false");
     }
 
     private void assertOutputsAgree(String... scenario) throws IOException {
