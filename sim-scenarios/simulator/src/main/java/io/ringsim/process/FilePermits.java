@@ -30,7 +30,7 @@ final class FilePermits {
         private int unsentFileCount;
         private int heldPermits;
 
-        /** The files that the held permits still cover. */
+        /** The files that the held permits still cover. It is negative if a bundle has exceeded the turn. */
         private int permittedFileCount;
 
         /** The CPU time of the receiver for all files. */
@@ -59,6 +59,9 @@ final class FilePermits {
     private final int cores;
     private int freePermits;
 
+    /** The files of the largest bundle. Each turn covers so many, or sessions with smaller bundles would fall behind. */
+    private int filesPerTurnMin;
+
     /**
      * Creates the permits of a process.
      *
@@ -75,6 +78,7 @@ final class FilePermits {
     void onQueued(Flow flow, int fileCount, double cpuNanos) {
         var session = sessions.computeIfAbsent(flow, Session::new);
         session.unsentFileCount += fileCount;
+        filesPerTurnMin = Math.max(filesPerTurnMin, fileCount);
         session.totalCpuNanos += cpuNanos;
         session.largestFileCpuNanos = Math.max(session.largestFileCpuNanos, cpuNanos / fileCount);
     }
@@ -156,7 +160,8 @@ final class FilePermits {
     private void grant(Session session) {
         session.heldPermits =
                 takesSeveralPermits.test(session.flow) ? Math.min(freePermits, session.unsentFileCount) : 1;
-        session.permittedFileCount = session.heldPermits;
+        int filesOfTurn = Math.max(session.heldPermits, filesPerTurnMin);
+        session.permittedFileCount = Math.min(session.unsentFileCount, session.permittedFileCount + filesOfTurn);
         freePermits -= session.heldPermits;
         sendingSessions.add(session);
     }

@@ -10,7 +10,6 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -41,11 +40,11 @@ class BundledFilesTest {
 
     private static RunResult run(String text, String... settings) {
         var result = new RingRunner().run(read(text, settings), 42, RunListener.SILENT);
-        assertThat(result.outcome()).as(result.reason()).isEqualTo(Verdict.PASSED);
+        assertThat(result.outcome()).as(result.reason()).isEqualTo(RunResult.Verdict.PASSED);
         return result;
     }
 
-    /** The expected values are those with {@code bundle_files: false}, which takes 487,000 events. */
+    /** The expected values are those with {@code bundle_files: false}, which takes 489,000 events. */
     @Test
     @Tag("full")
     void nineThousandFilesTakeFewEvents() {
@@ -53,7 +52,10 @@ class BundledFilesTest {
 
         assertThat(result.events()).isLessThanOrEqualTo(25_000);
         assertThat(result.metrics()).containsEntry("files", 9000.0);
-        // PINS
+        assertThat(result.metrics().get("operations.duration_s")).isCloseTo(1270.9, withinPercentage(1));
+        assertThat(result.metrics().get("streamed_bytes")).isCloseTo(31.88e9, withinPercentage(1));
+        assertThat(result.metrics().get("disk_used.peak_bytes")).isCloseTo(63.47e9, withinPercentage(1));
+        assertThat(result.metrics().get("disk_used.end_bytes")).isCloseTo(43.63e9, withinPercentage(1));
     }
 
     @ParameterizedTest
@@ -75,7 +77,7 @@ class BundledFilesTest {
                     .as(count)
                     .isEqualTo(single.metrics().get(count));
         }
-        for (var metric : List.of("duration", "bytes", "disk_used.peak")) {
+        for (var metric : List.of("operations.duration_s", "streamed_bytes", "disk_used.peak_bytes")) {
             assertThat(bundled.metrics().get(metric))
                     .as(metric)
                     .isCloseTo(single.metrics().get(metric), withinPercentage(1));

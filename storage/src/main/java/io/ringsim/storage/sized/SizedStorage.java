@@ -362,8 +362,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             seal.replyTo().tell(NO_SPACE);
         } else {
             disk.incoming().seal(seal.id(), seal.sequence(), seal.file());
-            replyAfter(
-                    seal.file().sstableCount() * syncNanos(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
+            // Each part of a bundle queues its own fsync, because later short work would overtake one long operation.
+            for (int part = 1; part < seal.file().sstableCount(); part++) {
+                disk.queue().transfer(clock.nanos(), syncNanos());
+            }
+            replyAfter(syncNanos(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
         }
         return this;
     }
