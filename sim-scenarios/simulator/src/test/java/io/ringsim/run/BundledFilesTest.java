@@ -63,10 +63,10 @@ class BundledFilesTest {
     @CsvSource(delimiter = '|', textBlock = """
             5.0     | data_per_node: 1GiB, sstables: 250                        | rebuild, node: n2, keyspace: shop
             4.1     | data_per_node: 2GiB, compaction: LCS, sstable_size: 4MiB  | decommission, node: n2
-            2.1     | data_per_node: 2MiB, sstables: 250                        | bootstrap, node: n4
+            2.1     | data_per_node: 2MiB, sstables: 250                        | decommission, node: n2
             """)
     void bundlesKeepTheResults(String profile, String table, String step) {
-        var text = RING.formatted(profile, step.startsWith("rebuild") ? 2 : 3, table, step);
+        var text = RING.formatted(profile, step.startsWith("rebuild") ? 2 : 4, table, step);
 
         var bundled = run(text);
         var single = run(text, "model.shortcuts.bundle_files=false");
@@ -89,7 +89,7 @@ class BundledFilesTest {
             strings = {
                 "model.shortcuts.bundle_files=false",
                 "profile=0.6",
-                "faults={ count: 1 }",
+                "faults={ count: 1, mix: all }",
                 "timeline.+={ at: 1m, fault: pause, node: n1, for: 1s }",
                 "timeline.+={ at: 1m, do: drain, node: n1 }",
                 "timeline.0.retry=5s",

@@ -133,6 +133,10 @@ class ShortcutAgreementTest {
         var text = """
                 ringsim: 1
                 ring: { datacenters: { dc1: { nodes: 2 } } }
+                keyspaces:
+                  shop:
+                    replication: { class: SimpleStrategy, replication_factor: 2 }
+                    tables: { orders: { data_per_node: 1GiB } }
                 model: { stream_policy: dips }
                 """;
         var scenario = ScenarioReader.read(Source.of("s.yaml", text), Path.of("."), List.of(), new Problems());

@@ -64,7 +64,7 @@ class SessionOutputsTest {
                     replication: { class: SimpleStrategy, replication_factor: 1 }
                     tables: { clicks: { data_per_node: 500MiB, sstables: 500 } }
                 timeline: [{ at: 1s, do: decommission, node: n2 }]
-                expect: [{ metric: files, min: 500, max: 500 }]
+                expect: [{ metric: files, min: 3500, max: 3500 }] # each entire SSTable has 7 components
                 """);
 
         assertOutputsAgree(file.toString());
