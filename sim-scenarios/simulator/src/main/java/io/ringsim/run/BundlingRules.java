@@ -5,6 +5,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.condition.HasStreamed;
 import io.ringsim.scenario.condition.MessageArrives;
 import io.ringsim.scenario.condition.MetricCondition;
 import io.ringsim.scenario.condition.Reaches;
@@ -34,8 +35,12 @@ final class BundlingRules {
         };
     }
 
+    /** The end of each file also reports the progress that a condition on bytes sees. */
     private static boolean mayAwaitFile(Step step) {
         var guard = step.start().guard().orElse(null);
-        return guard instanceof MessageArrives || guard instanceof Reaches || guard instanceof MetricCondition;
+        return guard instanceof HasStreamed
+                || guard instanceof MessageArrives
+                || guard instanceof Reaches
+                || guard instanceof MetricCondition;
     }
 }

@@ -62,7 +62,7 @@ class BundledFilesTest {
     @Tag("full")
     @CsvSource(delimiter = '|', textBlock = """
             5.0     | data_per_node: 1GiB, sstables: 250                        | rebuild, node: n2, keyspace: shop
-            4.1     | data_per_node: 2GiB, compaction: LCS, sstable_size: 4MiB  | decommission, node: n2
+            4.1     | data_per_node: 4GiB, compaction: LCS, sstable_size: 4MiB  | decommission, node: n2
             2.1     | data_per_node: 2MiB, sstables: 250                        | decommission, node: n2
             """)
     void bundlesKeepTheResults(String profile, String table, String step) {
@@ -89,10 +89,11 @@ class BundledFilesTest {
             strings = {
                 "model.shortcuts.bundle_files=false",
                 "profile=0.6",
-                "faults={ count: 1, mix: all }",
+                "faults={ mix: all, until: 2m }",
                 "timeline.+={ at: 1m, fault: pause, node: n1, for: 1s }",
                 "timeline.+={ at: 1m, do: drain, node: n1 }",
                 "timeline.0.retry=5s",
+                "timeline.+={ when: n5 has received 30%, do: flush, node: n1 }",
                 "timeline.+={ when: { message: FILE }, do: flush, node: n1 }",
                 "timeline.+={ when: n1 reaches file-received, do: flush, node: n1 }",
                 "timeline.+={ when: 'files > 5', do: flush, node: n1 }",

@@ -82,7 +82,7 @@ public final class ChangingStreams {
             addPolicy();
         }
         for (int dip = random.nextInt(3); dip > 0; dip--) {
-            addDip("dip" + dip, operation, profile);
+            addDip("dip" + dip, operation, profile, hasBundles);
         }
         if (random.nextBoolean() && !hasBundles) {
             addFault(operation);
@@ -130,15 +130,16 @@ public final class ChangingStreams {
                         pick("1", "40")));
     }
 
-    private void addDip(String name, Operation operation, String profile) {
+    private void addDip(String name, Operation operation, String profile, boolean isTimed) {
         var throttles = new ArrayList<>(
                 List.of("stream_throughput_outbound", "inter_dc_stream_throughput_outbound", "compaction_throughput"));
         if (profile.equals("5.0")) {
             throttles.add("entire_sstable_stream_throughput_outbound");
         }
         var throttle = pick(throttles.toArray(String[]::new));
-        timeline.add("name: %s, when: %s, do: set, %s: %s"
-                .formatted(name, progressOf(operation), throttle, pick("4KiB/s", "1MiB/s")));
+        var start =
+                isTimed ? "with: operation, wait: " + random.nextInt(1, 30) + "s" : "when: " + progressOf(operation);
+        timeline.add("name: %s, %s, do: set, %s: %s".formatted(name, start, throttle, pick("4KiB/s", "1MiB/s")));
         timeline.add("after: %s, wait: %s, do: set, %s: %s"
                 .formatted(name, pick("1s", "7s"), throttle, pick("12MiB/s", "24MiB/s", "100MiB/s")));
     }
