@@ -63,7 +63,7 @@ class BundledFilesTest {
     @CsvSource(delimiter = '|', textBlock = """
             5.0     | data_per_node: 1GiB, sstables: 250                        | rebuild, node: n2, keyspace: shop
             4.1     | data_per_node: 4GiB, compaction: LCS, sstable_size: 4MiB  | decommission, node: n2
-            2.1     | data_per_node: 2MiB, sstables: 250                        | decommission, node: n2
+            2.1     | data_per_node: 1GiB, sstables: 250                        | decommission, node: n2
             """)
     void bundlesKeepTheResults(String profile, String table, String step) {
         var text = RING.formatted(profile, step.startsWith("rebuild") ? 2 : 4, table, step);
@@ -82,6 +82,21 @@ class BundledFilesTest {
                     .as(metric)
                     .isCloseTo(single.metrics().get(metric), withinPercentage(1));
         }
+    }
+
+    @Test
+    @Tag("full")
+    void theFilesOfABundleKeepTheirLevels() {
+        var table = "data_per_node: 1GiB, compaction: LCS, sstable_size: 1MiB";
+        var text = RING.formatted("4.1", 4, table, "decommission, node: n4");
+
+        var result = run(
+                text,
+                "ring.datacenters.dc1={ nodes: 4, num_tokens: 1, tokens: even }",
+                "expect=[{ metric: compaction_backlog.peak, max: 0B }]");
+
+        assertThat(result.probes().get("file-received") * 7.0)
+                .isLessThan(result.metrics().get("files") / 2);
     }
 
     @ParameterizedTest

@@ -15,6 +15,9 @@ public final class Bundles {
     /** A selection needs more files than this, and a file is small if it has at most this part of the selection's bytes. */
     private static final int FILES_MIN = 200;
 
+    /** A smaller selection streams in ordinary chunks, whose timing depends on the size of each file. */
+    private static final long BYTES_MIN = 128 << 20;
+
     /** The receiver fsyncs all parts in a row, and the stream's window must bridge that time. */
     private static final int PARTS_MAX = 64;
 
@@ -42,10 +45,11 @@ public final class Bundles {
 
     /** Returns the files in their order, with consecutive small ones joined. */
     List<StreamableFile> join(List<StreamableFile> files, SizedStore sender) {
-        if (!isEnabled || files.size() <= FILES_MIN) {
+        long bytes = files.stream().mapToLong(StreamableFile::bytes).sum();
+        if (!isEnabled || files.size() <= FILES_MIN || bytes < BYTES_MIN) {
             return files;
         }
-        long smallBytes = files.stream().mapToLong(StreamableFile::bytes).sum() / FILES_MIN;
+        long smallBytes = bytes / FILES_MIN;
         int partsMax = Math.min(PARTS_MAX, sender.sstableCount() / PART_OF_STORE);
         var joined = new ArrayList<StreamableFile>();
         int start = 0;
