@@ -88,7 +88,7 @@ class BundledFilesTest {
     @Tag("full")
     void theFilesOfABundleKeepTheirLevels() {
         var table = "data_per_node: 1GiB, compaction: LCS, sstable_size: 1MiB";
-        var text = RING.formatted("4.1", 4, table, "decommission, node: n4");
+        var text = RING.formatted("5.0", 4, table, "decommission, node: n4");
 
         var result = run(
                 text,
