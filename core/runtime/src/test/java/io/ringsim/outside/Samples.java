@@ -80,6 +80,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingDeque;
@@ -498,6 +499,10 @@ final class Samples {
         addFunction(RejectedExecutionHandler.class, new ThreadPoolExecutor.DiscardPolicy());
         addFunction(ForkJoinPool.ForkJoinWorkerThreadFactory.class, ForkJoinPool.defaultForkJoinWorkerThreadFactory);
         add(ForkJoinPool.class, "new", _ -> new ForkJoinPool(1));
+        add(
+                ForkJoinWorkerThread.class,
+                "new",
+                _ -> ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(new ForkJoinPool(1)));
         add(ForkJoinPool.ManagedBlocker.class, "mock", _ -> Mocks.of(ForkJoinPool.ManagedBlocker.class));
         add(TimerTask.class, "new", _ -> new TimerTask() {
             @Override
