@@ -12,7 +12,7 @@ import java.util.function.Function;
  * A behavior that ends a request through its ordinary failure path when an assertion fails, so that the client gets a
  * reply, and the request releases its entry and its budgets. The actor does not crash, which would log every failure.
  *
- * <p>It is no {@code BehaviorInterceptor}, because Akka builds that again for each state of each request.
+ * <p>A {@code BehaviorInterceptor} would cost more, because Akka builds one for each state of each request.
  */
 final class AssertionGuard<T> extends ExtensibleBehavior<T> {
     private final Function<String, Behavior<T>> fail;

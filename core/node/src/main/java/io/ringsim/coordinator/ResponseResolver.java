@@ -18,7 +18,6 @@ import java.util.TreeMap;
  * repairs.
  */
 record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<NodeId, Partition> byReplica) {
-
     static ResponseResolver empty(PartitionQuery query, TableMetadata table) {
         return new ResponseResolver(query, table, Collections.emptySortedMap());
     }

@@ -154,7 +154,7 @@ public record SavedMetadata(
         return new SavedMetadata(incarnation, committed, vote, suspended, retained, unfilled, List.copyOf(ranges));
     }
 
-    /** Returns a function from a keyspace to its unfilled ranges. */
+    /** Returns a function from a keyspace to its normalised ranges whose old copy a cleanup must keep. */
     public Function<String, List<TokenRange>> unfilledRanges() {
         return KeyspaceRanges.index(unfilled.stream().map(Unfilled::ranges).toList());
     }

@@ -283,7 +283,7 @@ public final class Risks {
         return warnings;
     }
 
-    /** Returns a warning if both balances are of the same keyspace and datacenter, and the largest share has grown much. */
+    /** Returns a warning if two balances of a keyspace are of the same datacenter, and the largest share has grown much. */
     private static Optional<Warning> ofGrownShare(Balance before, Balance after) {
         if (!before.datacenter().equals(after.datacenter()) || !hasLargestShareGrown(before, after)) {
             return Optional.empty();

@@ -46,8 +46,7 @@ record PartitionForm(Key key, Deletion deletion, Row staticRow, List<Row> rows, 
 
         @Override
         public Partition deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            var form = (PartitionForm) forms.deserialize(in, context);
-            return form.partition();
+            return ((PartitionForm) forms.deserialize(in, context)).partition();
         }
     }
 }

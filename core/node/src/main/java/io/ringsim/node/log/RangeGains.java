@@ -57,10 +57,13 @@ final class RangeGains {
         boolean hasMissedFetch = change.entry().topology().departures().stream()
                 .anyMatch(departure -> departure.epoch() > change.before().epoch()
                         && departure.incomplete().contains(self));
+        if (!hasMissedFetch) {
+            return List.of();
+        }
         var ring = change.view().ring();
         var unfetched = new ArrayList<KeyspaceRanges>();
-        var keyspacesBefore = hasMissedFetch ? change.before().keyspaces() : List.<Keyspace>of();
-        for (var keyspace : hasMissedFetch ? change.entry().keyspaces() : List.<Keyspace>of()) {
+        var keyspacesBefore = change.before().keyspaces();
+        for (var keyspace : change.entry().keyspaces()) {
             // The node cannot know who has replicated the ranges of any other keyspace while it was down.
             boolean isKnown = keyspacesBefore.contains(keyspace);
             var held =
