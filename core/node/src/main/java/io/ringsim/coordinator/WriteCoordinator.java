@@ -222,7 +222,11 @@ final class WriteCoordinator {
     private Behavior<Replicas.Event> waiting(
             Function<Answered, Behavior<Replicas.Event>> onAnswered, Supplier<Behavior<Replicas.Event>> onTimedOut) {
         return Behaviors.receive(
-                (_, event) -> event instanceof Answered answered ? onAnswered.apply(answered) : onTimedOut.get(),
+                (_, event) -> switch (event) {
+                    case Answered answered -> onAnswered.apply(answered);
+                    case TimedOut _ -> onTimedOut.get();
+                    default -> Behaviors.unhandled();
+                },
                 (_, _) -> {
                     timeout.cancel();
                     return Behaviors.same();

@@ -109,6 +109,8 @@ class BundledFilesTest {
                 "timeline.+={ at: 1m, do: drain, node: n1 }",
                 "timeline.0.retry=5s",
                 "timeline.+={ when: n5 has received 30%, do: flush, node: n1 }",
+                "timeline.+={ when: dc1 has received 30%, do: flush, node: n1 }",
+                "timeline.+={ at: 1m, do: assassinate, node: n3 }",
                 "timeline.+={ when: { message: FILE }, do: flush, node: n1 }",
                 "timeline.+={ when: n1 reaches file-received, do: flush, node: n1 }",
                 "timeline.+={ when: 'files > 5', do: flush, node: n1 }",

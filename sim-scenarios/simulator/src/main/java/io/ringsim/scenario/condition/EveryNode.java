@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** True when a condition is true for every node of a group, except those that do not exist yet or have left. */
-record EveryNode(String subject, List<Condition> nodeConditions) implements Condition {
+public record EveryNode(String subject, List<Condition> nodeConditions) implements Condition {
     @Override
     public String description() {
         return nodeConditions.get(0).description();
