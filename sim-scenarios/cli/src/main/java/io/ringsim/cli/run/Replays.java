@@ -85,7 +85,7 @@ final class Replays {
     /** Prints why the same scenario and seed can give another run, and returns the exit code. */
     static int reportDifference(Shell shell, StoredRun stored) {
         shell.printErr(
-                "A seed repeats a run only with the same build of RingSim, and builds can share a version number."
+                "A seed repeats a run only with an unchanged scenario.lock.yaml and the same build of RingSim, and builds can share a version number."
                         + " Use the build that stored the run, or run it again: " + stored.replayCommand());
         return ExitCode.NOT_DETERMINISTIC;
     }
