@@ -61,10 +61,7 @@ final class ExpectationChecker implements Observations {
                 .distinct()
                 .toList();
         this.sentMessages = new SentMessages(types);
-        if (!types.isEmpty()) {
-            ring.probes().observeMessages(sentMessages::onSessionMessage);
-            ring.network().observe(sentMessages);
-        }
+        sentMessages.observe(ring);
     }
 
     /** Returns the virtual times at which the run must call {@link #compareViews}. */

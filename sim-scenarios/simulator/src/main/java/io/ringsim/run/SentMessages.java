@@ -4,6 +4,7 @@ import io.ringsim.intercept.Verb;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.process.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.SentMessage;
 import io.ringsim.spi.RangeStreamer.Direction;
@@ -18,6 +19,10 @@ final class SentMessages implements NetworkObserver {
     /** The types that the sessions report, because the network carries no outcome, and no file of a data channel. */
     private static final List<String> OF_SESSIONS = List.of("FILE", "SESSION_COMPLETED", "SESSION_FAILED");
 
+    /** The types whose round trips the network computes, without carrying a message. */
+    private static final List<Verb> DATAGRAMS =
+            List.of(Verb.ECHO, Verb.ECHO_RSP, Verb.CLUSTER_HEARTBEAT, Verb.CLUSTER_HEARTBEAT_RSP);
+
     private final List<String> types;
     private final List<Verb> verbs;
     private final List<SentMessage> messages = new ArrayList<>();
@@ -30,7 +35,17 @@ final class SentMessages implements NetworkObserver {
                 .toList();
     }
 
-    void onSessionMessage(SessionMessage message) {
+    void observe(RunningRing ring) {
+        if (!types.isEmpty()) {
+            ring.probes().observeMessages(this::onSessionMessage);
+            ring.network().observe(this);
+        }
+        if (!Collections.disjoint(verbs, DATAGRAMS)) {
+            ring.network().observeDatagrams(this);
+        }
+    }
+
+    private void onSessionMessage(SessionMessage message) {
         var type = message.type().name();
         if (message.direction() == Direction.SENT && OF_SESSIONS.contains(type) && types.contains(type)) {
             messages.add(new SentMessage(message.node(), message.peer(), List.of(type)));

@@ -53,6 +53,9 @@ public final class Route<M extends WireMessage> {
      * @param jitterNanos the limit of the difference between the 99th percentile and the median
      */
     public long steadyLatency(long maxNanos, long jitterNanos) {
+        if (!wire.datagramObservers.isEmpty()) {
+            return VARIABLE;
+        }
         boolean areBothEndsUp = from.isUp && isReceiverListening();
         if (!areBothEndsUp || isCut() || isHeld()) {
             return LOST;
@@ -130,5 +133,10 @@ public final class Route<M extends WireMessage> {
     /** Adds the given number of copies of the datagram to the traffic statistics. */
     public void count(long messages, M datagram) {
         traffic.count(datagram.kind(), messages, messages * datagram.wireBytes());
+        for (var observer : wire.datagramObservers) {
+            for (long i = 0; i < messages; i++) {
+                observer.onSent(from.node, to.node, channel.channel(), datagram);
+            }
+        }
     }
 }

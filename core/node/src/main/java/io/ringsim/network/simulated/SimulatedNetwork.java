@@ -155,14 +155,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Like {@link Route#probe}, for datagrams between so many pairs of nodes that the caller keeps no routes. */
     public <M extends WireMessage> long probe(NodeId from, NodeId to, Channel<M> channel, M datagram) {
-        var sender = networkNode(from);
-        if (!sender.isUp) {
-            return Route.LOST;
-        }
-        var receiver = networkNode(to);
-        var openChannel = openChannel(channel);
-        traffic.count(datagram.kind(), 1, datagram.wireBytes());
-        return receiver.inbox(openChannel) == null ? Route.LOST : wire.probe(sender, receiver, openChannel, datagram);
+        return route(from, to, channel).probe(datagram);
     }
 
     /** Registers a task that runs whenever a {@linkplain Route#steadyLatency steady route} may have changed. */
@@ -345,6 +338,15 @@ public final class SimulatedNetwork implements Network {
 
     public void observe(NetworkObserver observer) {
         wire.observers.add(observer);
+    }
+
+    /**
+     * Reports the datagrams of {@linkplain Route routes} to {@link NetworkObserver#onSent}, which {@link #observe} does
+     * not. No route is steady from then on, so that each datagram is sent at its own time.
+     */
+    public void observeDatagrams(NetworkObserver observer) {
+        wire.notifyRoutesChanged();
+        wire.datagramObservers.add(observer);
     }
 
     public Traffic traffic() {

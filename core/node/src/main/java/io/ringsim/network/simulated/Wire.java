@@ -39,6 +39,7 @@ final class Wire {
     private final LinkRandom random = new LinkRandom();
     final LinkStates links;
     final List<NetworkObserver> observers = new ArrayList<>();
+    final List<NetworkObserver> datagramObservers = new ArrayList<>();
     final List<Bottleneck> bottlenecks = new ArrayList<>();
     final List<Runnable> routeListeners = new ArrayList<>();
 
