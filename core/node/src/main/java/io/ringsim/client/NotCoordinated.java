@@ -20,4 +20,9 @@ public record NotCoordinated(Rejection reason) implements WriteOutcome, ReadOutc
     public RequestListener.Result result() {
         return RequestListener.Result.REFUSED;
     }
+
+    @Override
+    public String toString() {
+        return reason.toString();
+    }
 }

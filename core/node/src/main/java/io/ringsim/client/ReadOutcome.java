@@ -118,5 +118,11 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
         public RequestListener.Result result() {
             return RequestListener.Result.FAILURE;
         }
+
+        @Override
+        public String toString() {
+            return "Operation failed - received " + received + " of " + required + " responses: read at " + level
+                    + "; failures: " + reasons;
+        }
     }
 }

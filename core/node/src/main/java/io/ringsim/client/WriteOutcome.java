@@ -86,5 +86,11 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
         public RequestListener.Result result() {
             return RequestListener.Result.FAILURE;
         }
+
+        @Override
+        public String toString() {
+            return "Operation failed - received " + received + " of " + required + " responses: " + type + " write at "
+                    + level + "; failures: " + reasons;
+        }
     }
 }
