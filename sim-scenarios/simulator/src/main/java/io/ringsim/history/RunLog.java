@@ -209,6 +209,13 @@ public final class RunLog implements RingObserver {
         if (!node.isRunning() || !node.isPaused()) {
             faults.recordNotPaused(node.id());
         }
+        // A node publishes no event for the mode in which its process begins.
+        var history = modesOf(node.id());
+        if (node.mode() == Mode.STARTING
+                && !history.isEmpty()
+                && history.getLast().mode() != Mode.STARTING) {
+            history.add(new Observations.ModeSince(now, Mode.STARTING));
+        }
         gossip.onNodeChanged(now);
     }
 

@@ -111,6 +111,9 @@ public interface NodeInspector {
     /** {@return whether the node has not been decommissioned, removed or replaced} */
     boolean isPresent();
 
+    /** {@return whether the node has lost its tokens to a node that has returned} Gossip and clients then ignore it. */
+    boolean isDisplaced();
+
     /** {@return whether the node is a member that has started in write survey mode, and has not been told to join} */
     boolean isMemberInSurvey();
 

@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Decides what a node does when its process starts, as Cassandra's {@code StorageService#initServer} does: the node
@@ -173,12 +174,15 @@ public final class NodeStarts {
      * that started last, so the node also evicts its replacement.
      */
     private void readmit(RunningNode node) {
-        ring.nodes().stream()
+        var replacements = ring.nodes().stream()
                 .filter(other -> other.ownsTokens() && node.tokens().containsAll(other.tokens()))
-                .forEach(replacement -> replacement.place().markEvicted());
+                .toList();
+        replacements.forEach(replacement -> replacement.place().markEvicted());
         node.place().markReturned(ring.now());
-        var text =
-                node + " was removed or replaced, and has rejoined with its old data. It lacks the writes since then";
+        var text = node + " was removed or replaced, and has rejoined with its old data. It lacks the writes since then"
+                + replacements.stream()
+                        .map(other -> ". " + other + " has lost its tokens to " + node + ", and serves no clients")
+                        .collect(Collectors.joining());
         var warning = new Operation.Step(text, List.of(), /* isWarning= */ true);
         Optional.ofNullable(starts.get(node.id())).ifPresent(start -> start.onEvent(ring.now(), warning));
     }

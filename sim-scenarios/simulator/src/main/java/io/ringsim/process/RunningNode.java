@@ -666,7 +666,7 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public boolean acceptsClients() {
-        return isServing() && incarnation.isOpenToClients && peers.isSettled();
+        return isServing() && incarnation.isOpenToClients && peers.isSettled() && !isDisplaced();
     }
 
     @Override
@@ -703,6 +703,15 @@ public final class RunningNode implements NodeInspector {
     @Override
     public boolean isPresent() {
         return place.isPresent(mode);
+    }
+
+    @Override
+    public boolean isDisplaced() {
+        return !isPresent()
+                && ring.nodes().stream()
+                        .anyMatch(other -> other.lastReturn().isPresent()
+                                && !other.equals(this)
+                                && other.tokens().containsAll(tokens()));
     }
 
     @Override

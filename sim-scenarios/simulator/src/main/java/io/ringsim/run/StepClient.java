@@ -209,9 +209,7 @@ final class StepClient {
                     poll();
                 }
             });
-            // A step with a key shows how a node that serves no clients would coordinate.
-            var node = ring.find(cql.node())
-                    .filter(found -> step instanceof ClientStep.Send ? found.isRunning() : found.acceptsClients());
+            var node = ring.find(cql.node()).filter(this::canConnectTo);
             var state = node.flatMap(ring::peekState);
             if (state.isEmpty()) {
                 boolean isRunning =
@@ -231,6 +229,13 @@ final class StepClient {
                     cql.level(),
                     writes,
                     () -> current.prepare(text(), Optional.empty()).execute(options(cql.level())));
+        }
+
+        /** A step with a key does not wait for the CQL port, which a member in write survey mode never opens. */
+        private boolean canConnectTo(RunningNode node) {
+            return step instanceof ClientStep.Send
+                    ? node.isRunning() && !node.isMemberInSurvey()
+                    : node.acceptsClients();
         }
 
         private void fail(String error, String message) {

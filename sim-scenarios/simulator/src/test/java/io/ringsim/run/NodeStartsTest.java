@@ -16,6 +16,7 @@ import io.ringsim.sim.SimulatedRing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,8 +37,18 @@ class NodeStartsTest {
         return ScenarioReader.read(Source.of("start.yaml", text), Path.of("."), List.of(), new Problems());
     }
 
+    private static String withRows(String profile) {
+        return RING.formatted(profile)
+                .replace("data: 1MiB", "rows: 20, row: 200B")
+                .replace("factor: 2", "factor: 3");
+    }
+
+    private static RunResult run(Scenario scenario) {
+        return new RingRunner().run(scenario, 42, RunListener.SILENT);
+    }
+
     private static void assertPasses(Scenario scenario) {
-        var run = new RingRunner().run(scenario, 42, RunListener.SILENT);
+        var run = run(scenario);
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 
@@ -168,6 +179,63 @@ class NodeStartsTest {
               - { operation: again, outcome: refused }
               - { operation: second, outcome: completed }
             """));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", ", { after: previous, do: join, node: n4 }, { after: previous, do: restart, node: n4 }"})
+    void aMemberInWriteSurveyIsNotNormal(String laterSteps) {
+        var run = run(read(RING.formatted("4.1") + """
+            timeline: [{ at: 1s, fault: kill, node: n4 }, { at: 40s, do: start, node: n4, write_survey: true }%s]
+            expect: [{ node: n4, state: NORMAL }]
+            """.formatted(laterSteps)));
+
+        assertThat(run.reason()).contains("has been STARTING since", "add a join step");
+    }
+
+    @Test
+    void aRemovedNodeIsNotNormal() {
+        var run = run(read(RING.formatted("5.0") + """
+            timeline: [{ at: 1s, fault: kill, node: n4 }, { at: 40s, do: remove, node: n4 }]
+            expect: [{ node: n4, state: NORMAL }]
+            """));
+
+        assertThat(run.reason()).contains("the node was removed or replaced");
+    }
+
+    @Test
+    void aMemberInWriteSurveyServesNoClientsUntilItJoins() {
+        var run = run(read(withRows("5.0") + """
+            timeline:
+              - { at: 1s, fault: kill, node: n4 }
+              - { at: 40s, do: start, node: n4, write_survey: true }
+              - { at: 60s, do: write, node: n1, key: a, value: kept, consistency: ALL }
+              - { at: 61s, do: write, node: n4, key: a, value: refused, consistency: ALL }
+              - { at: 62s, do: read, node: n4, key: a, expect: kept }
+              - { at: 63s, do: join, node: n4 }
+              - { at: 64s, do: read, node: n4, key: a, expect: kept }
+            """));
+
+        assertThat(run.expectations())
+                .extracting(RunResult.ExpectationRun::passed)
+                .containsExactly(false, true);
+        assertThat(run.reason()).contains("n4 serves no clients");
+    }
+
+    @Tag("full")
+    @Test
+    void clientsLeaveAReplacementThatHasLostItsTokensAndARepairHealsTheReturnedNode() {
+        var run = run(read(withRows("5.0") + """
+            timeline:
+              - { at: 1s, fault: kill, node: n3 }
+              - { at: 30s, do: replace, dead: n3, node: n9 }
+              - { at: 3m, do: start, node: n3 }
+              - { after: previous, do: repair, node: n3, retry: 30s }
+            workload: { for: 4m, rate: 1/s, routing: random, consistency: QUORUM }
+            """));
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.warnings()).anyMatch(warning -> warning.message().contains("n9 has lost its tokens to n3"));
     }
 
     @Test

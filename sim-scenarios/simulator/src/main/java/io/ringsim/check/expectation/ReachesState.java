@@ -2,6 +2,7 @@ package io.ringsim.check.expectation;
 
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
+import io.ringsim.process.NodeInspector;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -68,16 +69,16 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
         if (history.isEmpty()) {
             return new Finding(name, /* holds= */ false, isOpen, node + " never started");
         }
-        var last = history.get(history.size() - 1);
-        if (last.mode() != state.mode()) {
-            var detail = "the node has been " + last.mode() + " since " + TimeLimits.format(last.at());
-            var missedDeadline =
-                    within.filter(deadline -> deadline.compareTo(run.ring().now()) < 0);
-            return new Finding(name, /* holds= */ false, isOpen, detail).withDecisionTime(missedDeadline);
-        }
         if (run.ring().isMemberWithEmptyDisk(node)) {
             return new Finding(
                     name, /* holds= */ false, isOpen, "the node has restarted with an empty disk, and cannot rejoin");
+        }
+        var last = history.getLast();
+        var mismatch = findMismatch(run.ring().node(node), last);
+        if (mismatch.isPresent()) {
+            var missedDeadline =
+                    within.filter(deadline -> deadline.compareTo(run.ring().now()) < 0);
+            return new Finding(name, /* holds= */ false, isOpen, mismatch.get()).withDecisionTime(missedDeadline);
         }
         boolean isInTime = !TimeLimits.isLate(last.at(), within);
         var detail = isInTime
@@ -85,6 +86,17 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
                 : "only since " + TimeLimits.format(last.at()) + "; within counts from the start of the run";
         return new Finding(name, /* holds= */ isInTime, /* isOpen= */ isInTime, detail)
                 .withDecisionTime(isInTime ? Optional.of(last.at()) : within);
+    }
+
+    private Optional<String> findMismatch(NodeInspector inspector, Observations.ModeSince last) {
+        if (last.mode() != state.mode()) {
+            return Optional.of("the node has been " + last.mode() + " since " + TimeLimits.format(last.at())
+                    + (inspector.isMemberInSurvey() ? ", in write survey mode; add a join step after that start" : ""));
+        }
+        // A node does not change its mode if it never hears of its eviction.
+        return state == NodeState.LEFT || inspector.isPresent()
+                ? Optional.empty()
+                : Optional.of("the node was removed or replaced");
     }
 
     @Override

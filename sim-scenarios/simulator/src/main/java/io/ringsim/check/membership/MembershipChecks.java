@@ -275,19 +275,9 @@ public final class MembershipChecks implements RingObserver {
                     .ifPresent(detectionTime -> reportLateDetection(observer, peer, detectionTime));
         } else if (!view.status(peer).isDead()
                 && rules.mustBeUp(observer, peer, view.knownSince(peer), now)
-                && !isDisplaced(peer)) {
+                && !ring.node(peer).isDisplaced()) {
             reportWrongDownMark(observer, peer, downSince);
         }
-    }
-
-    /** Returns whether a node that has returned has taken the tokens of a running peer, which gossip then quarantines. */
-    private boolean isDisplaced(NodeId peer) {
-        var node = ring.node(peer);
-        return !node.isPresent()
-                && ring.nodes().stream()
-                        .anyMatch(other -> other.lastReturn().isPresent()
-                                && !other.equals(node)
-                                && other.tokens().containsAll(node.tokens()));
     }
 
     private void reportLateDetection(NodeId observer, NodeId peer, Duration detectionTime) {
