@@ -141,13 +141,20 @@ public final class NodeStarts {
             abort(node, new Refused(Cause.NOT_A_MEMBER, reason), Optional.empty());
             return;
         }
-        if (mode == Mode.NORMAL && followsCassandra() && !node.hasLostDisk()) {
+        if (mode == Mode.NORMAL && !node.isMemberInSurvey()) {
+            resumePlace(node);
+        }
+        endStart(node, COMPLETED);
+    }
+
+    /** Records that a node announces NORMAL as its first status, which a member also does in write survey mode. */
+    private void resumePlace(RunningNode node) {
+        if (followsCassandra() && !node.hasLostDisk()) {
             resumedAt.put(node.id(), ring.now());
             if (!node.isPresent()) {
                 readmit(node);
             }
         }
-        endStart(node, COMPLETED);
     }
 
     /** Ends the start of a member in write survey mode, whose mode does not change. Returns false for any other node. */
@@ -155,6 +162,7 @@ public final class NodeStarts {
         boolean surveys =
                 optionsOf(node.id()).has(Option.WRITE_SURVEY) && node.disk().stage() == Stage.COMPLETED;
         if (surveys) {
+            resumePlace(node);
             endStart(node, COMPLETED);
         }
         return surveys;
@@ -164,7 +172,7 @@ public final class NodeStarts {
     void onEvicted(RunningNode node, TrackedOperation eviction) {
         node.place().markEvicted();
         boolean hasRestarted = resumedAt.getOrDefault(node.id(), Duration.ZERO).compareTo(eviction.startedAt()) > 0;
-        if (hasRestarted && node.isServing() && eviction.leadsTo(Status.REMOVED)) {
+        if (hasRestarted && (node.isServing() || node.isMemberInSurvey()) && eviction.leadsTo(Status.REMOVED)) {
             readmit(node);
         }
     }

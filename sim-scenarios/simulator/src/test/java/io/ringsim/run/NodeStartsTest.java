@@ -193,6 +193,21 @@ class NodeStartsTest {
         assertThat(run.reason()).contains("has been STARTING since", "add a join step");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"do: wait", "do: join, node: n2"})
+    void aRemovedNodeAlsoRejoinsInWriteSurvey(String lastStep) {
+        var run = run(read(RING.formatted("5.0") + """
+            timeline:
+              - { at: 1s, fault: kill, node: n2 }
+              - { at: 40s, do: remove, node: n2 }
+              - { at: 3m, do: start, node: n2, write_survey: true }
+              - { at: 10m, %s }
+            """.formatted(lastStep)));
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.warnings()).anyMatch(warning -> warning.message().contains("has rejoined with its old data"));
+    }
+
     @Test
     void aRemovedNodeIsNotNormal() {
         var run = run(read(RING.formatted("5.0") + """
