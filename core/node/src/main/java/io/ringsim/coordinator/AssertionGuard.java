@@ -30,13 +30,13 @@ final class AssertionGuard<T> extends ExtensibleBehavior<T> {
      * @param fail receives the reason for the client, and ends the request
      */
     static <T> Behavior<T> around(Behavior<T> request, Function<String, Behavior<T>> fail) {
-        return Behavior.isAlive(request) ? new AssertionGuard<>(request, fail) : request;
+        return isAlive(request) ? new AssertionGuard<>(request, fail) : request;
     }
 
     @Override
     public Behavior<T> receive(TypedActorContext<T> context, T message) {
         try {
-            return become(context, Behavior.interpretMessage(request, context, message));
+            return become(context, interpretMessage(request, context, message));
         } catch (AssertionFailedException failure) {
             return become(context, fail.apply("internal error: " + failure.getMessage()));
         }
@@ -44,15 +44,15 @@ final class AssertionGuard<T> extends ExtensibleBehavior<T> {
 
     @Override
     public Behavior<T> receiveSignal(TypedActorContext<T> context, Signal signal) {
-        return become(context, Behavior.interpretSignal(request, context, signal));
+        return become(context, interpretSignal(request, context, signal));
     }
 
     private Behavior<T> become(TypedActorContext<T> context, Behavior<T> next) {
-        var started = Behavior.canonicalize(next, request, context);
-        if (!Behavior.isAlive(started)) {
+        var started = canonicalize(next, request, context);
+        if (!isAlive(started)) {
             return started;
         }
         request = started;
-        return Behavior.isUnhandled(next) ? next : Behaviors.same();
+        return isUnhandled(next) ? next : Behaviors.same();
     }
 }

@@ -102,11 +102,11 @@ record ExpectedReplicas(RingSnapshot ring, TableId table, Key key) {
         Assertion.REQUEST_CHECKS_EPOCH.require(
                 ring.epoch() >= knownEpoch, "a request for %s of %s missed epoch %s", key, table, knownEpoch);
         for (var members : rings(access)) {
-            Set<String> datacenters = level.consistency() == ConsistencyLevel.EACH_QUORUM
+            Collection<String> datacenters = level.consistency() == ConsistencyLevel.EACH_QUORUM
                     ? ConsistencyLevel.datacenters(members.replication()).keySet()
-                    : Set.of();
+                    : List.of();
             if (datacenters.isEmpty()) {
-                datacenters = Set.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS);
+                datacenters = List.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS);
             }
             for (var datacenter : datacenters) {
                 requireInGroup(rule, level.consistency(), members, datacenter, responders);

@@ -55,16 +55,15 @@ public record CqlTable(
     }
 
     public List<Column> columns(Kind kind) {
-        return columns.subList(countBefore(kind.ordinal()), countBefore(kind.ordinal() + 1));
-    }
-
-    /** Returns the number of columns whose kind has a lower ordinal. They come first. */
-    private int countBefore(int ordinal) {
-        int count = 0;
-        while (count < columns.size() && columns.get(count).kind().ordinal() < ordinal) {
-            count++;
+        int from = 0;
+        while (from < columns.size() && columns.get(from).kind() != kind) {
+            from++;
         }
-        return count;
+        int to = from;
+        while (to < columns.size() && columns.get(to).kind() == kind) {
+            to++;
+        }
+        return columns.subList(from, to);
     }
 
     public List<Column> partitionKey() {

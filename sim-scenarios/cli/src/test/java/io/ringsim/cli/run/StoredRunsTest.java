@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     d9d5b1f41 | 155ms | 7.25 KiB | 11670 | op1-s2,n4,bootstrap,n3,success,COMPLETE,1079,1110,30,,2878,0,1,0,0
     """)
 class StoredRunsTest {
-    private static final String OTHER_BUILD = "only with the same build of RingSim";
+    private static final String OTHER_BUILD = "and the same build of RingSim";
 
     @TempDir
     private Path folder;
