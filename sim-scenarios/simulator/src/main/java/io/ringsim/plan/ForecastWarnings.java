@@ -7,10 +7,15 @@ import static io.ringsim.verdict.WarningKind.OPERATION;
 import static io.ringsim.verdict.WarningKind.UNCERTAIN_INPUT;
 
 import io.ringsim.history.Risks;
+import io.ringsim.operation.Operation.Cause;
+import io.ringsim.operation.Operation.Failure;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.commandline.ShellWord;
+import io.ringsim.verdict.FailedOperation;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,6 +101,37 @@ final class ForecastWarnings {
         return warnings;
     }
 
+    private static String describeStuckJoin(NodeId joiner, Failure failure, Rehearsal run, LoadedRing ring) {
+        boolean lacksSource = failure.cause() == Cause.NODE_DOWN || failure.cause() == Cause.NO_SOURCE;
+        var text = "the join of " + joiner + " cannot complete"
+                + (lacksSource ? " while a source is down" : ": " + FailedOperation.describe(failure))
+                + "; stop that node and empty it first. ";
+        var before = run.steps().getFirst().before();
+        var deadNodes =
+                before.down().stream().filter(before.ring()::isMember).sorted().toList();
+        if (deadNodes.isEmpty()) {
+            boolean isDisturbed = failure.cause() == Cause.RANGES_MOVING || failure.cause() == Cause.CONCURRENT_CHANGE;
+            return text + (isDisturbed ? "Or wait until it has joined, and plan again" : "Then plan its join again");
+        }
+        var location = run.change().scenario().bootstraps().stream()
+                .filter(join -> join.node().equals(joiner))
+                .findFirst()
+                .orElseThrow()
+                .location();
+        var replacement = deadNodes.stream()
+                .filter(dead -> before.ring().location(dead).datacenter().equals(location.datacenter()))
+                .max(Comparator.comparing(dead -> before.ring().location(dead).equals(location)))
+                .map(dead -> "start it as the replacement (" + replaceCommand(joiner, dead, ring) + "), or ");
+        return text + "Then " + replacement.orElse("") + "let it join once no member is down";
+    }
+
+    /** Returns the command without its input files. A node that those show as up needs {@code --down} again. */
+    private static String replaceCommand(NodeId joiner, NodeId dead, LoadedRing ring) {
+        var name = ShellWord.quote(dead.value());
+        return "plan replace --node " + ShellWord.quote(joiner.value()) + " --dead " + name
+                + (ring.isUp(dead) ? " --down " + name : "");
+    }
+
     private static List<String> uncertainties(
             Rehearsal likely, List<Rehearsal> variations, Optional<Forecast.Samples> samples, LoadedRing ring) {
         var messages = new ArrayList<String>();
@@ -103,9 +139,8 @@ final class ForecastWarnings {
             if (likely.isReplacement(joiningNode)) {
                 messages.add(joiningNode + " is joining; stop it, empty it, and then start it as the replacement");
             } else if (likely.isStuckJoining(joiningNode)) {
-                messages.add("the join of " + joiningNode + " cannot complete while a source is down; stop that node"
-                        + " and empty it first. Then start it as the replacement (plan replace --node " + joiningNode
-                        + "), or let it join once no member is down");
+                likely.joinFailure(joiningNode)
+                        .ifPresent(failure -> messages.add(describeStuckJoin(joiningNode, failure, likely, ring)));
             } else if (ring.isDown(joiningNode)) {
                 messages.add(joiningNode
                         + " is joining but down; the plan assumes that it is started again, and joins first");

@@ -9,6 +9,7 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.Period;
 import io.ringsim.metric.Phase;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationKind.Effect;
@@ -307,18 +308,20 @@ public record Rehearsal(
                         .thenComparingInt(step -> step.facts().index()));
     }
 
-    /**
-     * Returns whether a node that is joining today fails because its sources are down. This includes a join that a
-     * remedy leaves out for that reason.
-     */
+    /** Returns whether the join of a node that is joining today fails, or a remedy leaves it out for that reason. */
     boolean isStuckJoining(NodeId node) {
+        return joinFailure(node).isPresent()
+                || (!isReplacement(node)
+                        && change.scenario().findStep("bootstrap", node).isEmpty());
+    }
+
+    /** Returns why the last bootstrap of a node has not made it a member. */
+    Optional<Operation.Failure> joinFailure(NodeId node) {
         return result.operations().stream()
                 .filter(run -> run.node().equals(node) && run.operation().equals(OperationKind.BOOTSTRAP.toString()))
                 .reduce((earlier, later) -> later)
-                .map(run -> run.failure().stream()
-                        .anyMatch(failure -> failure.cause() == Cause.NODE_DOWN || failure.cause() == Cause.NO_SOURCE))
-                .orElseGet(() -> !isReplacement(node)
-                        && change.scenario().findStep("bootstrap", node).isEmpty());
+                .flatMap(RunResult.OperationRun::failure)
+                .filter(failure -> failure.cause() != Cause.MISSING_DATA);
     }
 
     /** Returns whether the change starts the node as the replacement of another. */

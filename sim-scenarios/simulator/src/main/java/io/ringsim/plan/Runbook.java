@@ -112,7 +112,7 @@ public final class Runbook {
         } else if (forecast.plans().stream().noneMatch(plan -> plan.node().equals(node))) {
             addInstruction(
                     node,
-                    "the node is up",
+                    untilNormal(node),
                     List.of("# this node is joining, and the plan assumes that its join continues", statusCommand));
         }
     }
@@ -255,7 +255,7 @@ public final class Runbook {
         Request request = plan.operation().request(Request.class).orElseThrow();
         switch (request) {
             case Bootstrap _ -> addBootstrap(plan, request);
-            case Join _ -> addInstruction(plan.node(), untilNormal(plan), startCommands(plan, request));
+            case Join _ -> addInstruction(plan.node(), untilNormal(plan.node()), startCommands(plan, request));
             case Replace replace -> addReplacement(plan, replace);
             case Decommission decommission -> addDecommission(plan, decommission);
             case RemoveNode _, Assassinate _ -> addRemoval(plan, action);
@@ -302,7 +302,7 @@ public final class Runbook {
         boolean isAlreadyJoining = ring.view().joining().containsKey(plan.node()) && !ring.isDown(plan.node());
         addInstruction(
                 plan.node(),
-                untilNormal(plan) + durationNote(plan),
+                untilNormal(plan.node()) + durationNote(plan),
                 isAlreadyJoining ? watchCommands(request) : startCommands(plan, request));
         if (!hasConsistentRangeMovement()) {
             maybeAddRepairAfter(plan, List.of(plan.node()));
@@ -317,7 +317,9 @@ public final class Runbook {
                     liveNode(plan.before()), statusCommand + " no longer lists " + dead, List.of(removalCommand(plan)));
         }
         addInstruction(
-                plan.node(), untilNormal(plan) + durationNote(plan) + seedListNote(dead), startCommands(plan, request));
+                plan.node(),
+                untilNormal(plan.node()) + durationNote(plan) + seedListNote(dead),
+                startCommands(plan, request));
         Location location = plan.after().ring().location(plan.node());
         boolean hasMoved = !location.equals(plan.before().ring().location(dead));
         maybeAddRepairAfter(
@@ -359,8 +361,8 @@ public final class Runbook {
         return UNTIL_COMMAND_RETURNS + (plan.duration().toSeconds() == 0 ? "" : durationNote(plan));
     }
 
-    private String untilNormal(Plan plan) {
-        return statusCommand + " shows " + plan.node() + " as " + (isV06 ? "Up" : "UN") + " on every node";
+    private String untilNormal(NodeId node) {
+        return statusCommand + " shows " + node + " as " + (isV06 ? "Up" : "UN") + " on every node";
     }
 
     private String untilGone(Plan plan) {

@@ -169,7 +169,11 @@ class DeadNodesTest {
     }
 
     private static String planBesideStuckJoiner(String command) {
-        return CommandResult.piped(STUCK_JOINER, ("plan " + command + " --ring -").split(" ", -1))
+        return plan(STUCK_JOINER, command);
+    }
+
+    private static String plan(String ring, String command) {
+        return CommandResult.piped(ring, ("plan " + command + " --ring -").split(" ", -1))
                 .out();
     }
 
@@ -206,9 +210,46 @@ class DeadNodesTest {
     }
 
     @Test
-    void aPlanThatAStuckJoinerPreventsSaysHowToContinue() {
-        assertThat(planBesideStuckJoiner("add"))
+    void aJoinerIsAlsoStoppedIfTheRemovalOfTheDeadNodeFailsItsJoin() {
+        var ring = STUCK_JOINER + "UN  192.0.2.5  1.0 GiB  16  100.0%  00000000-0000-4000-8000-000000000005  zone-b\n";
+
+        assertThat(plan(ring.replace("100.0%", "75.0%"), "remove --node 192.0.2.2"))
+                .containsSubsequence(
+                        "the join of 192.0.2.4 cannot complete",
+                        "On 192.0.2.4:",
+                        "systemctl stop cassandra",
+                        "# empty its data",
+                        "nodetool removenode",
+                        "start it again")
+                .doesNotContain("assumes that its join continues");
+    }
+
+    @Test
+    void aJoinThatOnlyThePlannedChangeFailsCanBeAwaited() {
+        assertThat(plan(
+                        RING + "profile: \"5.0\"\ntimeline: [{ at: 0s, do: bootstrap, node: n7 }]",
+                        "decommission --node n3"))
+                .containsSubsequence(
+                        "the join of n7 cannot complete: another topology change is in the way",
+                        "Or wait until it has joined",
+                        "On n7:",
+                        "systemctl stop cassandra",
+                        "nodetool decommission")
+                .doesNotContain("plan replace");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DN, add", "UN, add --down 192.0.2.2"})
+    void aPlanThatAStuckJoinerPreventsPrintsACommandThatWorks(String state, String command) {
+        var ring = STUCK_JOINER.replace("DN", state);
+
+        var failed = plan(ring, command);
+
+        assertThat(failed)
                 .startsWith("Verdict: will fail")
-                .contains("the join of 192.0.2.4 cannot complete", "plan replace --node 192.0.2.4");
+                .containsOnlyOnce("the join of 192.0.2.4 cannot complete")
+                .contains("(plan replace --node 192.0.2.4 --dead 192.0.2.2");
+        assertThat(plan(ring, failed.replaceFirst("(?s).*\\(plan (replace [^)]*).*", "$1")))
+                .startsWith("Verdict: will work");
     }
 }
