@@ -19,8 +19,10 @@ import io.ringsim.verdict.FailedOperation.InjectedStep;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +38,11 @@ record Remedies(RunResult run, FailedOperation failed, OperationRun attempt) {
     private static final List<String> UNFINISHED_STATES =
             List.of(Mode.JOINING.toString(), Mode.LEAVING.toString(), Mode.MOVING.toString());
 
+    private static final List<String> STARTS = List.of(
+            OperationKind.START.toString(), OperationKind.BOOTSTRAP.toString(), OperationKind.REPLACE.toString());
+    private static final List<String> SURVEY_STATES = List.of(Mode.STARTING.toString(), Mode.JOINING.toString());
+    private static final int SYSTEM_REPLICAS = 3;
+
     static Optional<String> of(RunResult run) {
         boolean isProvoked = run.failedOperation()
                 .flatMap(FailedOperation::origin)
@@ -47,6 +54,7 @@ record Remedies(RunResult run, FailedOperation failed, OperationRun attempt) {
         return run.failedOperation()
                 .flatMap(failed ->
                         attemptOf(run, failed).flatMap(attempt -> new Remedies(run, failed, attempt).choose()))
+                .or(() -> run.failure().flatMap(failure -> CheckRemedies.of(run, failure)))
                 .or(() -> run.warningOf(WarningKind.BROKEN_PLUGIN_RULE)
                         .filter(any -> !isProvoked && !isExpectation)
                         .map(Warning::toString));
@@ -75,6 +83,7 @@ record Remedies(RunResult run, FailedOperation failed, OperationRun attempt) {
             case DISK_FULL ->
                 fault.isEmpty() ? Optional.of("use larger disks (model.disk.capacity)") : overcome(fault.get());
             case NO_SOURCE -> fault.isEmpty() ? alterSystemKeyspaces() : overcome(fault.get());
+            case WRONG_STATE, NOT_A_MEMBER -> endSurvey().or(() -> fault.flatMap(this::overcome));
             default -> fault.flatMap(this::overcome);
         };
     }
@@ -88,8 +97,52 @@ record Remedies(RunResult run, FailedOperation failed, OperationRun attempt) {
         return FailedOperation.keyspaceWithoutSource(failed.failure())
                 .filter(keyspace ->
                         names.contains(keyspace) && failed.operation().equals(OperationKind.REBUILD.toString()))
-                .map(any -> "first alter each of " + names + " with the dc to stream from, or give " + subject()
-                        + " a keyspace");
+                .map(any -> "add " + alterSteps(names) + " before " + subject()
+                        + ", which then needs after: previous; or give it a keyspace");
+    }
+
+    /** Returns the steps that replicate the keyspaces to each datacenter that can be the source of the rebuild. */
+    private String alterSteps(List<String> keyspaces) {
+        var sizes = run.nodes().stream()
+                .filter(node -> !node.tokens().isEmpty())
+                .collect(Collectors.groupingBy(
+                        node -> node.location().datacenter(), TreeMap::new, Collectors.counting()));
+        run.nodes().stream()
+                .filter(node -> node.node().equals(failed.node()) && sizes.size() > 1)
+                .forEach(node -> sizes.remove(node.location().datacenter()));
+        boolean isFirst = run.steps().stream().noneMatch(step -> step.started().compareTo(attempt.started()) < 0);
+        var steps = new ArrayList<String>();
+        for (var keyspace : keyspaces) {
+            sizes.forEach((datacenter, size) -> steps.add("{ "
+                    + (isFirst && steps.isEmpty() ? "at: 0s" : "after: previous")
+                    + ", do: alter, node: " + failed.node() + ", keyspace: " + keyspace + ", dc: " + datacenter
+                    + ", replication_factor: " + Math.min(SYSTEM_REPLICAS, size) + " }"));
+        }
+        return String.join(", ", steps);
+    }
+
+    /** Cassandra's refusal says only that the node is no member. An eviction is refused by its coordinator. */
+    private Optional<String> endSurvey() {
+        return run.nodes().stream()
+                .filter(any -> failed.failure().reason().contains("not a member of the token ring yet"))
+                .filter(node -> node.node().equals(failed.node()) || EVICTIONS.contains(failed.operation()))
+                .filter(this::wasInSurvey)
+                .findFirst()
+                .map(node -> node.node() + " runs with write_survey; put { after: previous, do: join, node: "
+                        + node.node() + " } before " + subject());
+    }
+
+    /** Returns whether a node had completed its start before the attempt, and has not become NORMAL by itself. */
+    private boolean wasInSurvey(NodeRun node) {
+        boolean hasStarted = run.operations().stream()
+                .filter(start -> start.node().equals(node.node()) && STARTS.contains(start.operation()))
+                .filter(start -> start.started().compareTo(attempt.started()) <= 0)
+                .reduce((earlier, later) -> later)
+                .filter(start ->
+                        start.outcome() == Outcome.COMPLETED && start.ended().compareTo(attempt.ended()) <= 0)
+                .isPresent();
+        boolean isWaiting = node.up() && SURVEY_STATES.contains(node.state());
+        return hasStarted && (isWaiting || hasCompletedLater(node.node(), List.of("join")));
     }
 
     private Optional<String> overcome(InjectedStep fault) {

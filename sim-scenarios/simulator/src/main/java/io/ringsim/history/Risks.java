@@ -15,8 +15,10 @@ import io.ringsim.balance.LoadCheck;
 import io.ringsim.balance.Topology;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
@@ -29,6 +31,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.movement.MovementWarning.DownReceiver;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.sized.Compaction;
@@ -90,11 +93,12 @@ public final class Risks {
     /** Returns the risks of an operation that has completed, or the causes and remedies of one that has not. */
     static List<Warning> ofOperation(TrackedOperation operation, Topology before, Topology after, RingInspector ring) {
         var node = operation.node();
-        var warnings = new ArrayList<>(numberedWarnings(
-                OPERATION,
-                operation.label(),
-                operation.warnings().stream().distinct().toList(),
-                node));
+        boolean needsRepair = operation.hasRequestType(Alter.class) && operation.hasEffect(Effect.SKIPS_STREAMING);
+        var texts = operation.warnings().stream()
+                .map(text -> needsRepair ? DownReceiver.forRepair(text) : text)
+                .distinct()
+                .toList();
+        var warnings = new ArrayList<>(numberedWarnings(OPERATION, operation.label(), texts, node));
         if (!(operation.outcome().orElse(null) instanceof Operation.Completed completed)) {
             warnings.addAll(ofFailure(operation, ring));
             return warnings;

@@ -195,6 +195,69 @@ class HeadlinesTest {
                 "{ " + lossAt + ", fault: loss, message: GOSSIP_DIGEST_SYN }");
 
         assertThat(failed.summary()).endsWith(headline);
+        assertThat(failed.remedy().orElseThrow()).contains("end loss at ").doesNotContain("do: remove");
+        assertPasses(run(
+                ring("5.0", 4),
+                "{ at: 1s, do: " + operation + " }",
+                "{ " + lossAt + ", fault: loss, message: GOSSIP_DIGEST_SYN, for: 10ms }"));
+    }
+
+    private static String stepsOf(RunResult failed) {
+        return failed.remedy().orElseThrow().replaceFirst("[^{]*(\\{.*}).*", "$1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.1", "4.0"})
+    void bothRemediesOfADepartureThatNoPeerHearsOfWork(String profile) {
+        var decommission = "{ at: 2s, do: decommission, node: n4 }";
+        var loss = "{ at: 20s, fault: loss, message: GOSSIP_DIGEST_SYN }";
+
+        var failed = run(ring(profile, 4), loss, decommission);
+
+        assertThat(failed.remedy().orElseThrow()).contains("end loss at 20s (for:) well before decommission n4 ends");
+        assertPasses(run(ring(profile, 4), loss.replace(" }", ", for: 20s }"), decommission));
+        assertPasses(run(ring(profile, 4), loss.replace(" }", ", for: 1m }"), decommission, stepsOf(failed)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"start, n3", "bootstrap, n5"})
+    void aNodeInWriteSurveyModeMustJoinBeforeItLeaves(String operation, String node) {
+        var restart = operation.equals("start") ? KILL_N3 + ", " : "";
+        var survey = restart + "{ at: 40s, do: " + operation + ", node: " + node + ", write_survey: true }";
+        var decommission = "{ after: previous, do: decommission, node: " + node + " }";
+
+        var failed = run(ring("5.0", 4), survey, decommission);
+
+        assertThat(failed.remedy().orElseThrow()).startsWith(node + " runs with write_survey");
+        assertThat(run(ring("5.0", 4), survey, decommission, stepsOf(failed)).remedy())
+                .isEqualTo(failed.remedy());
+        assertPasses(run(ring("5.0", 4), survey, stepsOf(failed), decommission));
+    }
+
+    @Test
+    void anExpectedStartThatNoSeedAnswersNeedsASeedFirst() {
+        var ring = ring("ringsim", 5) + "expect: [{ operation: start n5, outcome: completed, within: 4m }]\n";
+        var kill = "{ at: 1s, fault: kill, node: [n1, n2, n3, n5] }";
+        var start = "{ at: 1m, do: start, node: n5 }";
+        var seeds =
+                "{ at: %1$s, do: start, node: n1 }, { at: %1$s, do: start, node: n2 }, { at: %1$s, do: start, node: n3 }";
+
+        assertThat(run(ring, kill, start, seeds.formatted("5m")).remedy().orElseThrow())
+                .startsWith("no seed answered n5; start a seed");
+        assertPasses(run(ring, kill, seeds.formatted("30s"), start));
+    }
+
+    @Test
+    void anAlterThatStreamsNothingWarnsOfTheRepairThatADeadReplicaFails() {
+        var alter = "{ at: 1m, do: alter, keyspace: system_traces, replication_factor: 3, node: n1 }";
+
+        assertThat(run(ring("4.1", 4), KILL_N3, alter).warnings().toString())
+                .contains("the repair afterwards will fail while it is down. Start, replace or remove n3 first")
+                .doesNotContain("streaming to it");
+        assertThat(run(ring("4.1", 4), KILL_N3, "{ at: 40s, do: start, node: n3 }", alter)
+                        .warnings()
+                        .toString())
+                .doesNotContain("n3 is down");
     }
 
     @Test

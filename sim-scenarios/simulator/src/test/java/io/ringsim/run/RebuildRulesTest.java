@@ -11,8 +11,8 @@ import io.ringsim.input.Source;
 import io.ringsim.scenario.Expectation.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,17 +74,18 @@ class RebuildRulesTest {
               - { at: 1s, do: wait }
             """;
         var rebuild = "  - { after: previous, do: rebuild, node: n4, from: old }";
-        var alters = Stream.of("system_auth", "system_distributed", "system_traces")
-                .map(
-                        "  - { after: previous, do: alter, node: n1, keyspace: %s, dc: old, replication_factor: 3 }\n"
-                                ::formatted)
-                .collect(Collectors.joining());
         var failed = run(profile, ring + rebuild);
 
         assertThat(last(failed).outcome()).isEqualTo(Outcome.FAILED);
-        assertThat(failed.remedy())
-                .hasValue(
-                        "first alter each of [system_auth, system_distributed, system_traces] with the dc to stream from, or give rebuild n4 a keyspace");
+        assertThat(failed.remedy().orElseThrow())
+                .startsWith(
+                        "add { at: 0s, do: alter, node: n4, keyspace: system_auth, dc: old, replication_factor: 3 }, ")
+                .endsWith(" before rebuild n4, which then needs after: previous; or give it a keyspace");
+        var alters = Pattern.compile("\\{.*?}")
+                .matcher(failed.remedy().orElseThrow())
+                .results()
+                .map(step -> "  - " + step.group() + "\n")
+                .collect(Collectors.joining());
         assertThat(last(run(profile, ring + alters + rebuild)).outcome()).isEqualTo(Outcome.COMPLETED);
         assertThat(last(run(profile, ring + rebuild.replace("from:", "keyspace: shop, from:")))
                         .outcome())
