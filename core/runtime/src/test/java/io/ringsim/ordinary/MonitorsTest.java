@@ -53,6 +53,19 @@ class MonitorsTest {
     }
 
     @Test
+    void waitRejectsTheTimeoutsThatTheJdkRejects() {
+        var monitor = new Object();
+        try (var _ = Simulation.seeded(1)) {
+            synchronized (monitor) {
+                assertThatThrownBy(() -> monitor.wait(-1)).isInstanceOf(IllegalArgumentException.class);
+                assertThatThrownBy(() -> monitor.wait(-1, 1)).isInstanceOf(IllegalArgumentException.class);
+                assertThatThrownBy(() -> monitor.wait(1, -1)).isInstanceOf(IllegalArgumentException.class);
+                assertThatThrownBy(() -> monitor.wait(1, 1_000_000)).isInstanceOf(IllegalArgumentException.class);
+            }
+        }
+    }
+
+    @Test
     void theSeedDeterminesTheOrderOfMonitorHandoffs() {
         var orders = new LinkedHashSet<List<String>>();
         for (long seed = 0; seed < 10; seed++) {

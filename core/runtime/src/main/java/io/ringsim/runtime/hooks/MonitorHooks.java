@@ -32,8 +32,8 @@ public final class MonitorHooks {
 
     public static void wait(Object monitor, long millis) throws InterruptedException {
         var world = World.current();
-        if (world == null) {
-            monitor.wait(millis);
+        if (world == null || millis < 0) {
+            monitor.wait(millis); // rejects an invalid timeout
         } else {
             world.monitors().await(monitor, WaitHooks.timeoutNanos(millis));
         }
@@ -41,8 +41,8 @@ public final class MonitorHooks {
 
     public static void wait(Object monitor, long millis, int nanos) throws InterruptedException {
         var world = World.current();
-        if (world == null) {
-            monitor.wait(millis, nanos);
+        if (world == null || TimeHooks.isRejectedByJdk(millis, nanos)) {
+            monitor.wait(millis, nanos); // rejects an invalid timeout
         } else {
             wait(monitor, WaitHooks.roundUpToMillis(millis, nanos));
         }
