@@ -63,8 +63,8 @@
  * {@code System.nanoTime}, {@code Instant.now}, {@code UUID.randomUUID}, {@code new Random()},
  * {@code ThreadLocalRandom}, {@code supplyAsync}, {@code ctx.ask}, {@code restartWithBackoff}, {@code throttle},
  * {@code idleTimeout}, {@code delay}, stream references and the iteration order of {@code Set.of}. Parallel streams run
- * sequentially. {@code io.ringsim.agent.Rules.all()} lists the redirected calls; outside a simulation they behave as in
- * the JDK.
+ * sequentially. {@code io.ringsim.agent.Rules} decides which calls the agent replaces or adapts; outside a simulation
+ * they behave as in the JDK.
  *
  * <p>Code may block: in the test, in an actor, in a task of {@code Executors.newFixedThreadPool}, {@code new
  * ThreadPoolExecutor}, {@code supplyAsync} or a {@code Timer}, or in a platform or virtual thread that it starts.
