@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 @RealWorld("handles the JDK's Thread objects without starting them")
 @API(status = API.Status.INTERNAL)
 public final class StartedThreads {
+    private static final ThreadLocal<Boolean> IS_ISOLATED = ThreadLocal.withInitial(() -> false);
+
     private final World world;
     private final IdentityHashMap<Thread, Work> workByThread = new IdentityHashMap<>();
     private final IdentityHashMap<Thread, Thread> threadsByWorker = new IdentityHashMap<>();
@@ -98,11 +100,17 @@ public final class StartedThreads {
         var worker = Thread.currentThread();
         var workerContext = ThreadContext.of(worker);
         workerContext.withLocalsOf(null).applyTo(worker);
+        IS_ISOLATED.set(true);
         try {
             world.runOnTaskThread(task);
         } finally {
             workerContext.applyTo(worker);
         }
+    }
+
+    /** Returns whether the calling code is a task of {@link #runIsolated}, which the JDK would run in a common pool. */
+    public static boolean isInIsolatedTask() {
+        return IS_ISOLATED.get();
     }
 
     /** Gives a thread the thread-local values, name and context class loader of another one. */

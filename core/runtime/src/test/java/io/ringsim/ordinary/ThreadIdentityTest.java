@@ -3,6 +3,7 @@ package io.ringsim.ordinary;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.junit.SimulationTest;
@@ -18,7 +19,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -144,6 +148,130 @@ class ThreadIdentityTest {
             simulation.runFor(Duration.ofSeconds(61));
             assertThat(callOn(pool, user::get)).isEqualTo("none");
             assertThat(callOn(pool, () -> Thread.currentThread().getName())).isEqualTo("pool-1-thread-2");
+        }
+    }
+
+    @Test
+    void anIdleThreadEndsAfterItsKeepAliveTimeWithoutKeepingTheSimulationBusy() {
+        try (var simulation = Simulation.seeded(1)) {
+            var cached = callOn(Executors.newCachedThreadPool(), Thread::currentThread);
+            var forkJoin = callOn(new ForkJoinPool(1), Thread::currentThread);
+            var core = callOn(Executors.newFixedThreadPool(1), Thread::currentThread);
+            long start = System.nanoTime();
+            simulation.run();
+            assertThat(System.nanoTime() - start).isLessThan(SECONDS.toNanos(1));
+
+            simulation.runFor(Duration.ofSeconds(59));
+            assertThat(List.of(cached, forkJoin, core)).allMatch(Thread::isAlive);
+            simulation.runFor(Duration.ofSeconds(2));
+            assertThat(List.of(cached, forkJoin, core))
+                    .filteredOn(Thread::isAlive)
+                    .containsExactly(core);
+        }
+    }
+
+    @SimulationTest(seeds = 10, failOnFindings = true)
+    void aJoinReturnsWhenTheWorkerHasBeenIdleForItsKeepAliveTime(Simulation simulation) throws Exception {
+        ThreadFactory wrapping =
+                task -> new Thread(() -> ScopedValue.where(TENANT, "shop").run(task));
+        for (var factory : List.<ThreadFactory>of(Thread::new, wrapping)) {
+            var worker = new CompletableFuture<Thread>();
+            long start = System.nanoTime();
+            Executors.newCachedThreadPool(factory).submit(() -> {
+                worker.complete(Thread.currentThread());
+                HOURS.sleep(1);
+                return null;
+            });
+            assertThat(worker.get().join(Duration.ofSeconds(1))).isFalse();
+
+            worker.get().join();
+
+            assertThat(Duration.ofNanos(System.nanoTime() - start).toMinutes()).isBetween(61L, 62L);
+        }
+    }
+
+    @Test
+    void aShutdownEndsTheIdleWorkersWhileAnotherTaskRuns() throws Exception {
+        try (var simulation = Simulation.seeded(1)) {
+            var pool = Executors.newFixedThreadPool(2);
+            pool.execute(new CompletableFuture<>()::join);
+            var idle = callOn(pool, Thread::currentThread);
+            var joined = Executors.newSingleThreadExecutor().submit(() -> {
+                idle.join();
+                return true;
+            });
+            simulation.run();
+            assertThat(joined).isNotDone();
+
+            pool.shutdown();
+
+            assertThat(joined.get()).isTrue();
+            assertThat(pool.isTerminated()).isFalse();
+        }
+    }
+
+    @Test
+    void theLastWorkerStaysForADelayedTask() throws Exception {
+        try (var simulation = Simulation.seeded(1)) {
+            var pool = Executors.newScheduledThreadPool(0);
+            var worker = callOn(pool, Thread::currentThread);
+            var later = pool.schedule(Thread::currentThread, 1, HOURS);
+            pool.shutdown();
+            simulation.runFor(Duration.ofMinutes(10));
+
+            assertThat(worker.isAlive()).isTrue();
+            assertThat(later.get()).isSameAs(worker);
+        }
+    }
+
+    @Test
+    void aTaskStaysQueuedWhileTheFactoryReturnsNull() {
+        var refuses = new AtomicBoolean(true);
+        ThreadFactory factory = task -> refuses.get() ? null : new Thread(task);
+        var log = new ArrayList<String>();
+        try (var simulation = Simulation.seeded(1)) {
+            var pool = (ThreadPoolExecutor) Executors.newFixedThreadPool(2, factory);
+            pool.execute(() -> log.add("queued"));
+            simulation.run();
+            assertThat(pool.getQueue()).hasSize(1);
+            assertThat(pool.prestartCoreThread()).isFalse();
+
+            refuses.set(false);
+            pool.execute(() -> log.add("second"));
+            refuses.set(true);
+            simulation.run();
+            pool.execute(() -> log.add("on the idle worker"));
+            simulation.run();
+        }
+        assertThat(log).containsExactly("second", "queued", "on the idle worker");
+    }
+
+    @Test
+    void aPoolWithoutAQueueRejectsATaskIfTheFactoryReturnsNull() {
+        try (var _ = Simulation.seeded(1)) {
+            for (var pool :
+                    List.of(Executors.newCachedThreadPool(_ -> null), Executors.newThreadPerTaskExecutor(_ -> null))) {
+                assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+            }
+        }
+    }
+
+    @SimulationTest(seeds = 3, failOnFindings = true)
+    void onlyTheTasksOfTheCommonPoolAreInIt(Simulation simulation) {
+        List<Executor> common = List.of(
+                ForkJoinPool.commonPool(),
+                CompletableFuture::runAsync,
+                task -> ForkJoinTask.adapt(task).fork(),
+                task -> CompletableFuture.completedFuture(1).thenRunAsync(task));
+        List<Executor> others = List.of(Runnable::run, Thread::startVirtualThread, Executors.newCachedThreadPool());
+
+        for (var executor : common) {
+            var pool = callOn(executor, ForkJoinTask::getPool);
+            assertThat(pool).isSameAs(ForkJoinPool.commonPool());
+        }
+        for (var executor : others) {
+            boolean isInPool = callOn(executor, ForkJoinTask::inForkJoinPool);
+            assertThat(isInPool).isFalse();
         }
     }
 

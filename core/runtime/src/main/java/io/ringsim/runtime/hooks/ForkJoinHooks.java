@@ -1,6 +1,7 @@
 package io.ringsim.runtime.hooks;
 
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.StartedThreads;
 import io.ringsim.runtime.World;
 import java.util.Collection;
 import java.util.Collections;
@@ -129,8 +130,16 @@ public final class ForkJoinHooks {
     }
 
     public static @Nullable ForkJoinPool getPool() {
+        if (isInSimulatedCommonPool()) {
+            return commonPool();
+        }
         var pool = ThreadHooks.currentThread() instanceof ForkJoinWorkerThread worker ? worker.getPool() : null;
         return ForkJoinPool.commonPool().equals(pool) ? commonPool() : pool;
+    }
+
+    private static boolean isInSimulatedCommonPool() {
+        var executor = WorldForkJoinPool.commonExecutor();
+        return executor != null && (executor.isCurrent() || StartedThreads.isInIsolatedTask());
     }
 
     public static boolean inForkJoinPool() {

@@ -302,11 +302,7 @@ public final class ThreadHooks {
         if (world == null || !isSimulated(thread) || millis < 0) {
             thread.join(millis);
         } else {
-            WaitHooks.await(
-                    world,
-                    () -> !world.startedThreads().isAlive(thread),
-                    WaitHooks.timeoutNanos(millis),
-                    "Thread.join");
+            PoolWorkers.join(world, thread, WaitHooks.timeoutNanos(millis));
         }
     }
 
@@ -353,7 +349,7 @@ public final class ThreadHooks {
 
     public static boolean isAlive(Thread thread) {
         var world = World.current();
-        return world == null ? thread.isAlive() : world.startedThreads().isAlive(thread);
+        return world == null ? thread.isAlive() : PoolWorkers.isAlive(world, thread);
     }
 
     public static boolean isVirtual(Thread thread) {

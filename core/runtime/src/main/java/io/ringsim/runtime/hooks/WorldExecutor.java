@@ -88,9 +88,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         Thread newThread(Runnable worker);
 
         /** Returns how long a thread may be idle before it is retired. */
-        default long keepAliveNanos(int poolSize) {
-            return NO_TIMEOUT;
-        }
+        long keepAliveNanos(int poolSize);
 
         default boolean isThreadPerTask() {
             return false;
@@ -100,7 +98,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         boolean isShutdown();
 
         default void reject(Runnable task) {
-            throw new RejectedExecutionException("the executor is shut down");
+            throw new RejectedExecutionException("the executor is shut down, or its thread factory returned null");
         }
 
         default void beforeTask(Runnable task) {}
@@ -129,10 +127,16 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             boolean isShutdown,
             boolean compensates,
             ThreadFactory factory,
+            long maxIdleNanos,
             BlockingQueue<Runnable> queue)
             implements PoolPolicy {
         FixedPolicy(int corePoolSize, boolean isShutdown, boolean compensates, ThreadFactory factory) {
-            this(corePoolSize, isShutdown, compensates, factory, new LinkedBlockingQueue<>());
+            this(corePoolSize, isShutdown, compensates, factory, NO_TIMEOUT, new LinkedBlockingQueue<>());
+        }
+
+        @Override
+        public long keepAliveNanos(int poolSize) {
+            return maxIdleNanos;
         }
 
         @Override
@@ -149,7 +153,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     WorldExecutor(World world, PoolPolicy policy) {
         this.world = world;
         this.policy = policy;
-        this.workers = new PoolWorkers(world, policy);
+        this.workers = new PoolWorkers(world, policy, this);
         this.isShutdown = policy.isShutdown();
         this.hasReportedTermination = isShutdown;
     }
@@ -215,18 +219,22 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         if (!hasIdleThread()) {
             releaseThreadsOfCrashedProcesses();
         }
-        if (!hasIdleThread() && policy.queue().offer(task)) {
+        boolean hasIdleThread = hasIdleThread();
+        var worker = hasIdleThread ? workers.take(isNew) : null;
+        if (worker == null && !policy.isThreadPerTask() && policy.queue().offer(task)) {
             submittersByTask.computeIfAbsent(task, any -> new ArrayDeque<>(1)).add(process);
             startQueuedTasks(); // a custom queue may have blocked until the threads were idle
-        } else if (hasIdleThread() || activeCount() < policy.maximumPoolSize()) {
-            var turn = activate(task, process, workers.take(isNew));
-            if (isNew) {
-                world.submit(turn);
-            } else {
-                world.enqueue(turn);
-            }
-        } else {
+            return;
+        }
+        if (!hasIdleThread && activeCount() < policy.maximumPoolSize()) {
+            worker = workers.take(isNew);
+        }
+        if (worker == null) {
             policy.reject(task);
+        } else if (isNew) {
+            world.submit(activate(task, process, worker));
+        } else {
+            world.enqueue(activate(task, process, worker));
         }
     }
 
@@ -247,22 +255,30 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
 
     /** Gives queued tasks to the idle core threads. */
     void startQueuedTasks() {
-        while (hasIdleThread() && !policy.queue().isEmpty()) {
-            maybeStartNextTask();
+        boolean hasStarted = true;
+        while (hasStarted && hasIdleThread()) {
+            hasStarted = maybeStartNextTask();
         }
     }
 
-    private void maybeStartNextTask() {
-        var next = policy.queue().poll();
-        if (next != null) {
-            var processes =
-                    submittersByTask.get(next); // null if the application has added the task to the queue itself
-            var process = processes == null ? world.process() : processes.remove();
-            if (processes != null && processes.isEmpty()) {
-                submittersByTask.remove(next);
-            }
-            world.enqueue(activate(next, process, workers.take(/* isNewTask= */ false)));
+    /** Returns false if no task is queued, or if there is no thread for it. The task then stays in the queue. */
+    private boolean maybeStartNextTask() {
+        var worker = policy.queue().isEmpty() ? null : workers.take(/* isNewTask= */ false);
+        if (worker == null) {
+            return false;
         }
+        var next = policy.queue().poll();
+        if (next == null) { // a custom queue may hold its tasks back
+            worker.release(/* isReusable= */ true);
+            return false;
+        }
+        var processes = submittersByTask.get(next); // null if the application has added the task to the queue itself
+        var process = processes == null ? world.process() : processes.remove();
+        if (processes != null && processes.isEmpty()) {
+            submittersByTask.remove(next);
+        }
+        world.enqueue(activate(next, process, worker));
+        return true;
     }
 
     /** Counts a task as occupying a thread, and returns the turn that the caller must hand to the event loop. */
@@ -313,6 +329,15 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
 
     boolean isIdle() {
         return activeTasks.isEmpty() && policy.queue().isEmpty();
+    }
+
+    boolean hasWaitingTasks() {
+        return !policy.queue().isEmpty() || !delayedTasks.isEmpty();
+    }
+
+    /** Returns whether the calling thread is running a task of this executor. */
+    boolean isCurrent() {
+        return equals(CURRENT_EXECUTOR.get());
     }
 
     BlockingQueue<Runnable> queue() {

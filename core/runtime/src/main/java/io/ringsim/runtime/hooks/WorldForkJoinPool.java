@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public class WorldForkJoinPool extends ForkJoinPool {
     /** Stands in for the JDK's common pool, to which it passes the tasks from outside a simulation. */
     static final WorldForkJoinPool COMMON = new WorldForkJoinPool(/* isCommon= */ true);
+
+    private static final long DEFAULT_KEEP_ALIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final PoolBinding binding;
     private final boolean isCommon;
@@ -61,7 +64,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
             boolean isAsync) {
         super(parallelism, factory, handler, isAsync);
         this.isCommon = false;
-        this.binding = bind(parallelism);
+        this.binding = bind(parallelism, DEFAULT_KEEP_ALIVE_NANOS);
     }
 
     public WorldForkJoinPool(
@@ -77,7 +80,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
             TimeUnit unit) {
         super(parallelism, factory, handler, isAsync, core, maximum, minimumRunnable, saturate, keepAlive, unit);
         this.isCommon = false;
-        this.binding = bind(parallelism);
+        this.binding = bind(parallelism, unit.toNanos(keepAlive));
     }
 
     /** Returns the executor of the common pool in the calling thread's simulation, or null outside a simulation. */
@@ -85,14 +88,16 @@ public class WorldForkJoinPool extends ForkJoinPool {
         return COMMON.binding.simulatedExecutor();
     }
 
-    private PoolBinding bind(int parallelism) {
+    private PoolBinding bind(int parallelism, long keepAliveNanos) {
         return new PoolBinding(
                 getClass(),
                 isOwner -> new WorldExecutor.FixedPolicy(
                         parallelism,
                         super.isShutdown(),
                         /* compensates= */ true,
-                        worker -> getFactory().newThread(this)));
+                        worker -> getFactory().newThread(this),
+                        keepAliveNanos,
+                        new LinkedBlockingQueue<>()));
     }
 
     @Override
