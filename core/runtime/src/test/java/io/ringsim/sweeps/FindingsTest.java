@@ -316,13 +316,13 @@ class FindingsTest {
     @Test
     void aCounterInANameChangesNeitherTheSeedsNorTheReport() {
         var counter = new AtomicInteger(100);
-        var strict = SWEEP.failOnFindings(true).named("order");
+        var strict = SWEEP.failOnFindings(true).named("counting");
 
         var counted = run(strict, simulation -> orderIsConfirmed(simulation, "stock" + counter.incrementAndGet()));
         var fixed = run(strict, simulation -> orderIsConfirmed(simulation, "stock000"));
 
         assertThat(counted.failure.replaceAll("stock\\d+", "stock000"))
-                .isEqualTo(fixed.failure)
+                .isEqualTo(fixed.failure.replace("counting.2", "counting")) // the name of the second execution
                 .contains("Diverges");
     }
 
