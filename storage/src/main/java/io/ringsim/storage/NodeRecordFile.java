@@ -1,6 +1,7 @@
 package io.ringsim.storage;
 
 import io.ringsim.network.wire.FormatVersion;
+import io.ringsim.network.wire.SchemaCachingWriter;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Partitioner;
@@ -45,6 +46,7 @@ public final class NodeRecordFile {
         }
     }
 
+    private final SchemaCachingWriter writer = new SchemaCachingWriter();
     private final Disk disk;
     private final Partitioner partitioner;
 
@@ -90,7 +92,7 @@ public final class NodeRecordFile {
 
     /** Replaces the record atomically, and fsyncs the file and its directory. Uses the {@link Reserve} of a full disk. */
     public void write(NodeRecord record) throws IOException {
-        var body = CODEC.write(record);
+        var body = writer.write(record);
         var bytes = ByteBuffer.allocate(HEAD_BYTES + Integer.BYTES + body.length);
         // The 0 reserves the place of the checksum, which is computed from the bytes that follow it.
         bytes.putInt(MAGIC).putInt(0).putInt(FormatVersion.current()).put(body);

@@ -164,7 +164,7 @@ public record Schema(String configured, List<Entry> entries) {
     }
 
     private static Entry applyTag(Entry entry, int tag) {
-        return entry.definition().orElse(null) instanceof TableDefinition table
+        return entry.definition().orElse(null) instanceof TableDefinition table && table.lacksTag()
                 ? new Entry(entry.name(), entry.version(), Optional.of(table.withTag(tag)))
                 : entry;
     }

@@ -77,18 +77,19 @@ public record TableDefinition(
 
     /**
      * Returns a copy whose ids include the tag, which identifies the metadata log entry that created or truncated the
-     * table. Returns this definition if it already has a tag (0 means none) or comes from the configuration. A
-     * truncated table keeps its CQL id.
+     * table. A truncated table keeps its CQL id.
      */
     TableDefinition withTag(int tag) {
         var current = incarnation();
-        if (current.tag() != 0 || metadata.id().isInitial()) {
-            return this;
-        }
         var uuid = current.truncations() > 0
                 ? id
                 : UUID.nameUUIDFromBytes((id + " " + tag).getBytes(StandardCharsets.UTF_8));
         return withIds(uuid, new TableId.Incarnation(current.created(), current.truncations(), tag));
+    }
+
+    /** Returns whether the table was just created or truncated. A table from the configuration never gets a tag. */
+    boolean lacksTag() {
+        return incarnation().tag() == 0 && !metadata.id().isInitial();
     }
 
     TableId.Incarnation incarnation() {

@@ -20,6 +20,7 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.Token;
+import io.ringsim.schema.Schema;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -68,6 +69,10 @@ final class ValueModule extends Module {
             }
             if (rawClass == Optional.class) {
                 return new OptionalSerializer(type.containedTypeOrUnknown(0));
+            }
+            if (rawClass == Schema.Entry.class) {
+                return new SchemaCachingWriter.EntrySerializer(
+                        new ShapeSerializer(type, RecordShape.of(rawClass).orElseThrow()));
             }
             if (rawClass.isSealed() && !rawClass.isEnum()) {
                 return new SealedSerializer();

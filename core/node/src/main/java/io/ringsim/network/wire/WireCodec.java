@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -64,12 +66,29 @@ public final class WireCodec {
      */
     public byte[] write(Object value) {
         try {
-            return WRITERS.computeIfAbsent(value.getClass(), type -> MAPPER.writerFor(type))
-                    .writeValueAsBytes(value);
+            return writerFor(value).writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(
-                    value.getClass().getName() + " cannot be written: " + e.getOriginalMessage(), e);
+            throw unwritable(value, e);
         }
+    }
+
+    static void writeTo(ByteArrayOutputStream out, Object value) {
+        try {
+            writerFor(value).writeValue(out, value);
+        } catch (JsonProcessingException e) {
+            throw unwritable(value, e);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static ObjectWriter writerFor(Object value) {
+        return WRITERS.computeIfAbsent(value.getClass(), type -> MAPPER.writerFor(type));
+    }
+
+    private static IllegalArgumentException unwritable(Object value, JsonProcessingException cause) {
+        return new IllegalArgumentException(
+                value.getClass().getName() + " cannot be written: " + cause.getOriginalMessage(), cause);
     }
 
     /**
