@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,22 +26,36 @@ public final class PersistentMap<K, V> {
             V value,
             @Nullable Node<K, V> left,
             @Nullable Node<K, V> right,
-            int size) {
+            int size,
+            long sum) {
+        static <K, V> Node<K, V> of(
+                K key, V value, long amount, @Nullable Node<K, V> left, @Nullable Node<K, V> right) {
+            return new Node<>(
+                    key, value, left, right, sizeOf(left) + sizeOf(right) + 1, sumOf(left) + sumOf(right) + amount);
+        }
+
         Node<K, V> withChildren(@Nullable Node<K, V> newLeft, @Nullable Node<K, V> newRight) {
-            return new Node<>(key, value, newLeft, newRight, sizeOf(newLeft) + sizeOf(newRight) + 1);
+            return of(key, value, sum - sumOf(left) - sumOf(right), newLeft, newRight);
         }
     }
 
     private final Comparator<? super K> order;
+    private final ToLongFunction<V> amountOf;
     private final @Nullable Node<K, V> root;
 
-    private PersistentMap(Comparator<? super K> order, @Nullable Node<K, V> root) {
+    private PersistentMap(Comparator<? super K> order, ToLongFunction<V> amountOf, @Nullable Node<K, V> root) {
         this.order = order;
+        this.amountOf = amountOf;
         this.root = root;
     }
 
     public static <K, V> PersistentMap<K, V> empty(Comparator<? super K> order) {
-        return new PersistentMap<>(order, null);
+        return summing(order, value -> 0);
+    }
+
+    /** Returns an empty map in which each value contributes an amount to {@link #sumOfFirst}. */
+    public static <K, V> PersistentMap<K, V> summing(Comparator<? super K> order, ToLongFunction<V> amountOf) {
+        return new PersistentMap<>(order, amountOf, null);
     }
 
     public Optional<V> find(K key) {
@@ -57,21 +72,21 @@ public final class PersistentMap<K, V> {
 
     /** Returns a copy in which the key has the value. */
     public PersistentMap<K, V> with(K key, V value) {
-        return new PersistentMap<>(order, put(root, key, value));
+        return new PersistentMap<>(order, amountOf, put(root, key, value));
     }
 
     /** Returns a copy without the key, which may be absent. */
     public PersistentMap<K, V> without(K key) {
-        return new PersistentMap<>(order, remove(root, key));
+        return new PersistentMap<>(order, amountOf, remove(root, key));
     }
 
     private Node<K, V> put(@Nullable Node<K, V> node, K key, V value) {
         if (node == null) {
-            return new Node<>(key, value, null, null, 1);
+            return Node.of(key, value, amountOf.applyAsLong(value), null, null);
         }
         int side = order.compare(key, node.key);
         if (side == 0) {
-            return new Node<>(key, value, node.left, node.right, node.size);
+            return Node.of(key, value, amountOf.applyAsLong(value), node.left, node.right);
         }
         return side < 0
                 ? balance(node, put(node.left, key, value), node.right)
@@ -119,6 +134,25 @@ public final class PersistentMap<K, V> {
 
     private static int sizeOf(@Nullable Node<?, ?> node) {
         return node == null ? 0 : node.size;
+    }
+
+    private static long sumOf(@Nullable Node<?, ?> node) {
+        return node == null ? 0 : node.sum;
+    }
+
+    /** Returns the sum of the {@linkplain #summing amounts} of the first values, in logarithmic time. */
+    public long sumOfFirst(int count) {
+        return sumOfFirst(root, count);
+    }
+
+    private static long sumOfFirst(@Nullable Node<?, ?> node, int count) {
+        if (node == null) {
+            return 0;
+        }
+        int before = sizeOf(node.left);
+        return count <= before
+                ? sumOfFirst(node.left, count)
+                : node.sum - sumOf(node.right) + sumOfFirst(node.right, count - before - 1);
     }
 
     private Node<K, V> nodeAt(@Nullable Node<K, V> subtree, int index) {

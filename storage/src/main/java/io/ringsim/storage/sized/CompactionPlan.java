@@ -87,19 +87,14 @@ final class CompactionPlan {
     private void addSmallestTiers() {
         int needed = RunningRewrites.THREADS * (tiers.maxThreshold() + tiers.minThreshold());
         for (int count = needed; ; count *= 2) {
-            var smallest = tiersOfSmallest(count);
+            var smallest = new ArrayList<>(tiers.buckets(idleOf(table.smallestFirst(), count), SizedSSTable::bytes));
+            dropSmallBuckets(smallest);
             if (count >= table.sstables().size()
                     || smallest.stream().mapToInt(List::size).sum() >= needed) {
                 buckets.addAll(smallest);
                 return;
             }
         }
-    }
-
-    private List<List<SizedSSTable>> tiersOfSmallest(int count) {
-        var smallest = new ArrayList<>(tiers.buckets(idleOf(table.smallestFirst(), count), SizedSSTable::bytes));
-        dropSmallBuckets(smallest);
-        return smallest;
     }
 
     /** Adds a bucket for each time window that has a new SSTable and no running compaction, newest window first. */
@@ -235,21 +230,31 @@ final class CompactionPlan {
 
     /**
      * Returns the bytes of the SSTables that are being compacted or wait for a compaction now. Under STCS, that takes a
-     * pass over all SSTables, which is put off until the result is needed.
+     * search for all buckets, which is put off until the result is needed.
      */
     LongSupplier backlog() {
-        long runningBytes = bytesOf(List.of(running));
         if (strategy != Compaction.SIZE_TIERED || !hasWaitingSSTables()) {
-            long bytes = runningBytes + bytesOf(buckets);
+            long bytes = bytesOf(List.of(running)) + bytesOf(buckets);
             return () -> bytes;
         }
-        var runningNames = namesOf(running);
-        return () -> {
-            var waiting = tiersOfSmallest(Integer.MAX_VALUE);
-            waiting.forEach(bucket -> bucket.removeIf(sstable -> runningNames.contains(sstable.name())));
-            dropSmallBuckets(waiting);
-            return runningBytes + bytesOf(waiting);
-        };
+        var compacting = List.copyOf(running);
+        return () -> table.bytesOfSmallest(table.smallestFirst().size()) - bytesInSmallTiers(compacting);
+    }
+
+    /** Returns the bytes of the SSTables whose buckets are too small for a compaction, apart from the running ones. */
+    private long bytesInSmallTiers(List<SizedSSTable> compacting) {
+        var idle = table;
+        for (var sstable : compacting) {
+            idle = busyNames.contains(sstable.name()) ? idle.without(sstable) : idle;
+        }
+        var names = namesOf(compacting);
+        return bytesOf(tiers.searchBuckets(idle.smallestFirst(), SizedSSTable::bytes, idle::bytesOfSmallest).stream()
+                .map(bucket -> bucket.stream()
+                        .filter(sstable -> !names.contains(sstable.name()))
+                        .limit(tiers.minThreshold())
+                        .toList())
+                .filter(waiting -> waiting.size() < tiers.minThreshold())
+                .toList());
     }
 
     private static long bytesOf(List<List<SizedSSTable>> groups) {

@@ -37,6 +37,12 @@ public record SizedSSTable(TableId table, String name, SizedData data, Origin or
         return data.bytes();
     }
 
+    /** Orders the SSTables of a table by size, and those of equal size by their creation. */
+    int compareBySize(SizedSSTable other) {
+        int bySize = Long.compare(bytes(), other.bytes());
+        return bySize == 0 ? Integer.compare(position, other.position) : bySize;
+    }
+
     /** Returns the file that streams the requested ranges, or empty if the SSTable has no bytes in them. */
     Optional<StreamableFile> fileFor(Coverage requested, TableShape shape, SizeModel model) {
         var part = data.within(requested);

@@ -6,7 +6,6 @@ import io.ringsim.storage.PersistentMap;
 import io.ringsim.storage.SizedData;
 import io.ringsim.storage.WriteTimes;
 import io.ringsim.storage.sized.SizedSSTable.Origin;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +13,7 @@ import java.util.Optional;
 public final class SizedTable {
     private static final PersistentMap<Integer, SizedSSTable> NO_POSITIONS = PersistentMap.empty(Integer::compare);
     private static final PersistentMap<SizedSSTable, SizedSSTable> NO_SIZES =
-            PersistentMap.empty(Comparator.comparingLong(SizedSSTable::bytes).thenComparingInt(SizedSSTable::position));
+            PersistentMap.summing(SizedSSTable::compareBySize, SizedSSTable::bytes);
 
     private final TableId id;
     private final PersistentMap<Integer, SizedSSTable> byPosition;
@@ -87,6 +86,11 @@ public final class SizedTable {
     /** Returns the SSTables that no longer grow, smallest first. Those of equal size are in the order of creation. */
     List<SizedSSTable> smallestFirst() {
         return bySize.values();
+    }
+
+    /** Returns the total size of the first SSTables of {@link #smallestFirst}. */
+    long bytesOfSmallest(int count) {
+        return bySize.sumOfFirst(count);
     }
 
     static String nameOf(int generation) {

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -71,15 +72,68 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
     /** Returns the first bucket that suits an SSTable of the given size, or appends a new one. */
     private <T> Bucket<T> findOrAddBucket(List<Bucket<T>> buckets, long bytes) {
         for (var bucket : buckets) {
-            boolean isSimilar = bytes > bucket.averageBytes * bucketLow && bytes < bucket.averageBytes * bucketHigh;
-            boolean areBothSmall = bytes < minSSTableSize && bucket.averageBytes < minSSTableSize;
-            if (isSimilar || areBothSmall) {
+            if (suits(bucket.averageBytes, bytes)) {
                 return bucket;
             }
         }
         var bucket = new Bucket<T>();
         buckets.add(bucket);
         return bucket;
+    }
+
+    private boolean suits(long averageBytes, long bytes) {
+        boolean isSimilar = bytes > averageBytes * bucketLow && bytes < averageBytes * bucketHigh;
+        boolean areBothSmall = bytes < minSSTableSize && averageBytes < minSSTableSize;
+        return isSimilar || areBothSmall;
+    }
+
+    /**
+     * {@return the same buckets as {@link #buckets}, found by binary search} The SSTables are scanned only if the
+     * rounding of a bucket's average decides where the bucket ends, or if {@code bucketLow} is at least 1.
+     *
+     * @param <T> the type of an SSTable
+     * @param sorted the SSTables, smallest first; the buckets may be views of this list
+     * @param sizeOf returns the size of an SSTable in bytes
+     * @param bytesOfFirst returns the total size of that many SSTables at the start of the list
+     */
+    public <T> List<List<T>> searchBuckets(List<T> sorted, ToLongFunction<T> sizeOf, IntToLongFunction bytesOfFirst) {
+        var buckets = new ArrayList<List<T>>();
+        int start = 0;
+        int end = 1;
+        while (start < sorted.size() && bucketLow < 1) {
+            int count = end - start;
+            long mean = (bytesOfFirst.applyAsLong(end) - bytesOfFirst.applyAsLong(start)) / count;
+            // Each member rounds the average down by less than a byte. Later members can only raise the average.
+            long lowestAverage = Math.max(0, mean - (count - 1));
+            var rest = sorted.subList(end, sorted.size());
+            int joining = countSuiting(lowestAverage, rest, sizeOf);
+            if (joining > 0) {
+                end += joining;
+            } else if (countSuiting(mean, rest, sizeOf) > 0) {
+                break;
+            } else {
+                buckets.add(sorted.subList(start, end));
+                start = end;
+                end++;
+            }
+        }
+        buckets.addAll(buckets(sorted.subList(start, sorted.size()), sizeOf));
+        return buckets;
+    }
+
+    /** Returns the number of SSTables that suit an average. They are sorted by size, and none is below the average. */
+    private <T> int countSuiting(long averageBytes, List<T> sorted, ToLongFunction<T> sizeOf) {
+        int low = 0;
+        int high = sorted.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (suits(averageBytes, sizeOf.applyAsLong(sorted.get(middle)))) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /**
