@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.util.List;
+import java.util.Objects;
 
 /** The fields of an {@link Endpoint} that affect the ring. */
 record RingChange(
@@ -20,5 +21,11 @@ record RingChange(
                 endpoint.tokens(),
                 endpoint.movingTo(),
                 endpoint.replaces());
+    }
+
+    /** Leaves out the tokens, because every node of a simulation looks up the same change in a cache. */
+    @Override
+    public int hashCode() {
+        return Objects.hash(node, generation, status);
     }
 }

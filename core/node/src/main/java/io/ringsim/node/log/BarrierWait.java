@@ -6,10 +6,14 @@ import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.ProgressBarrier;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.schema.SchemaOutcome.Obstacle;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,6 +43,13 @@ final class BarrierWait {
     private final TopologySource topology;
     private final MetadataRequest.PassBarrier request;
     private final long awaitedEpoch;
+
+    /** The groups that were not fenced at the last full check, without the leading ones that were fenced since. */
+    private Deque<ProgressBarrier.Group> unfenced = new ArrayDeque<>();
+
+    /** The peers that were up at the last full check. */
+    private Set<NodeId> checkedUp = Set.of();
+
     private boolean hasEnded;
     private int resendsSinceProgress;
     private int resendCount;
@@ -89,7 +100,22 @@ final class BarrierWait {
                             Obstacle.DISK_FAILED,
                             "it is still setting aside old copies, so its disk is stuck or too slow"));
         }
-        endIfDecided();
+        if (mayBeDecided()) {
+            endIfDecided();
+        }
+    }
+
+    /**
+     * Returns whether a confirmation may have decided the barrier. A full check for each confirmation would be quadratic
+     * in the number of replicas. Until a peer goes up or down, one unfenced group proves that the wait continues.
+     */
+    @SuppressWarnings("ReferenceEquality") // equals would compare all peers
+    private boolean mayBeDecided() {
+        var knowledge = setup.local().knowledge();
+        while (!unfenced.isEmpty() && unfenced.getFirst().isFenced(this::isConfirmedBy, knowledge.alive(self))) {
+            unfenced.removeFirst();
+        }
+        return unfenced.isEmpty() || knowledge.up() != checkedUp;
     }
 
     /** Notes an obstacle, which fails the barrier only at its timeout: a disk may recover, and a salvage ends a quarantine. */
@@ -114,6 +140,8 @@ final class BarrierWait {
             return;
         }
         var alive = setup.local().knowledge().alive(self);
+        checkedUp = setup.local().knowledge().up();
+        unfenced = new ArrayDeque<>(request.barrier().unfencedGroups(this::isConfirmedBy, alive));
         var waiting = request.barrier().waitingFor(this::isConfirmedBy, alive);
         var down = waiting.stream()
                 .filter(node -> request.barrier().required().contains(node))

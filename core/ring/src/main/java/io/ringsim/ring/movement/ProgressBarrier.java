@@ -31,7 +31,7 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
          * replicas are down, the confirmations of the replicas that lose the range are enough, because a quorum
          * without those replicas is also a quorum of the new replicas.
          */
-        private boolean isFenced(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
+        public boolean isFenced(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
             var unconfirmed = replicas.stream().filter(confirmed.negate()).toList();
             if (unconfirmed.size() <= replicas.size() / 2) {
                 return true;
@@ -146,14 +146,21 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
 
     /** Returns the nodes that the barrier waits for. It is passed when there are none. */
     public SortedSet<NodeId> waitingFor(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
-        var waiting = new TreeSet<>(required);
-        waiting.addAll(ifUp.stream().filter(alive).toList());
-        for (var group : groups) {
-            if (!group.isFenced(confirmed, alive)) {
-                waiting.addAll(group.replicas());
-            }
-        }
+        var waiting = new TreeSet<NodeId>();
+        unfencedGroups(confirmed, alive).forEach(group -> waiting.addAll(group.replicas()));
         waiting.removeIf(confirmed);
         return waiting;
+    }
+
+    /**
+     * Returns the groups that the barrier waits for. A node of {@link #required} or {@link #ifUp} is a group of its own,
+     * in which a required node counts as losing, so that it must confirm even if it is down.
+     */
+    public List<Group> unfencedGroups(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
+        var unfenced = new ArrayList<>(groups);
+        required.forEach(node -> unfenced.add(new Group(new TreeSet<>(List.of(node)), List.of(node))));
+        ifUp.forEach(node -> unfenced.add(new Group(new TreeSet<>(List.of(node)), List.of())));
+        unfenced.removeIf(group -> group.isFenced(confirmed, alive));
+        return unfenced;
     }
 }
