@@ -71,7 +71,7 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
                 .sorted()
                 .toList();
         for (long widthMillis = MIN_WIDTH_MILLIS; ; widthMillis = widthMillis * 3 / 2) {
-            List<Long> edges = mergeShortIntervals(times, widthMillis);
+            List<Long> edges = mergeShortIntervals(times, widthMillis, maxIntervals);
             if (edges.size() <= maxIntervals + 1) {
                 return edges;
             }
@@ -81,11 +81,11 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
     /**
      * Merges consecutive short intervals until they reach the given width, and returns the remaining edges. An interval
      * that is already wide enough is never merged with its predecessor, because a short burst in the predecessor would
-     * then appear to last for the whole interval.
+     * then appear to last for the whole interval. Stops as soon as there are more than {@code maxIntervals}.
      */
-    private static List<Long> mergeShortIntervals(List<Long> times, long widthMillis) {
+    private static List<Long> mergeShortIntervals(List<Long> times, long widthMillis, int maxIntervals) {
         var edges = new ArrayList<Long>();
-        for (int i = 0; i < times.size(); i++) {
+        for (int i = 0; i < times.size() && edges.size() <= maxIntervals + 1; i++) {
             long time = times.get(i);
             boolean isEndpoint = i == 0 || i == times.size() - 1;
             boolean bordersWideInterval = !isEndpoint
