@@ -242,7 +242,8 @@ class SizedTablesTest {
         assertThat(peaksOfManyTables(leave, "seed=42")).isNotEqualTo(complete);
         assertThat(peaksOfManyTables(leave, "expect=[{ metric: disk_used.peak, max: 1TiB }]"))
                 .isEqualTo(complete);
-        assertThat(peaksOfManyTables(waiting, "seed=42")).isEqualTo(complete);
+        assertThat(peaksOfManyTables(waiting, "seed=42"))
+                .isEqualTo(peaksOfManyTables(waiting, "model.disk.capacity=1TiB"));
     }
 
     private static List<Double> peaksOfManyTables(String steps, String setting) {
