@@ -36,8 +36,9 @@ class GrowthTest {
     /** Linear work grows about 4 times, and quadratic work 16 times. A single method varies more than the total. */
     private static final int METHOD_GROWTH_MAX = 10;
 
-    // The smaller numbers of tables or keyspaces, of SSTables on each node, and of rows.
+    // The smaller numbers of tables, of keyspaces, of SSTables on each node, and of rows.
     private static final int TABLES = 40;
+    private static final int KEYSPACES = 20;
     private static final int SSTABLES = 200;
     private static final int ROWS = 300;
 
@@ -65,10 +66,6 @@ class GrowthTest {
             var allowed = new TreeMap<>(allowedScans);
             allowed.put(methods, scans);
             return new Case(name, size, work, elementsPerScan, allowed);
-        }
-
-        Case examiningOnly(String methods) {
-            return allowing("(?!" + methods + ").*", Integer.MAX_VALUE);
         }
 
         Case forbiddingOneScanPer(int elements) {
@@ -105,6 +102,8 @@ class GrowthTest {
 
     private static final String KEYSPACE =
             "%s: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { %s } }";
+
+    private static final String FEW_ROWS = "rows: 4, row: 20B, sstables: 1";
 
     private static final String MOVEMENTS = """
         { at: 1s, do: snapshot, node: n1, tag: before }, { at: 2s, do: bootstrap, node: new },
@@ -144,6 +143,12 @@ class GrowthTest {
         assertThat(findings).anyMatch(finding -> finding.matches("planted SSTables: .*GrowthTest.scanInJdk.*"));
     }
 
+    @Tag("nightly")
+    @Test
+    void nothingGrowsMuchFasterInTheVariationsOfTheCases(@TempDir Path out) throws IOException {
+        assertThat(findingsOf("variations", out)).isEmpty();
+    }
+
     private static List<String> findingsOf(String subject, Path out) throws IOException {
         var options = List.of("-Xmx1g", CountingAgent.jvmOption(out), "-Dlogback.configurationFile=logback.xml");
         return OtherJvm.run(OtherJvm.thisJavaHome(), options, GrowthTest.class, subject, out.toString());
@@ -151,48 +156,62 @@ class GrowthTest {
 
     /** Prints a line for each count that grows too fast. The arguments are the subject, and a directory for runs. */
     public static void main(String[] args) {
-        var cases = args[0].equals("nodes") ? nodeCases() : dataCases();
+        var cases = switch (args[0]) {
+            case "nodes" -> nodeCases();
+            case "data" -> dataCases();
+            default -> variationCases();
+        };
         cases.forEach(measured -> measure(measured, args[1]));
     }
 
     private static List<Case> nodeCases() {
         var cases = new ArrayList<Case>();
-        for (var operation : List.of("bootstrap", "decommission", "remove", "replace", "repair", "plan")) {
-            cases.add(new Case(operation, SMALL, (nodes, out) -> operate(operation, nodes, out))
-                    // As in Akka Cluster, each of a node's gossip messages has a digest entry for every bucket of
-                    // nodes.
-                    .allowing(".*gossip.Membership(Table|Digest).*", 10));
+        for (var operation : List.of("decommission", "remove", "replace", "repair", "plan")) {
+            cases.add(operationCase(operation));
         }
-        // The new node's tokens grow with the ring here, and other work is quadratic in the tokens of one node.
-        cases.add(new Case("barrier", SMALL, GrowthTest::involveManyNodes)
-                .examiningOnly(".*(TokenRing.equals|LogAssertions).*"));
+        cases.add(new Case("barrier", SMALL, GrowthTest::involveManyNodes));
         cases.add(new Case("planted", SMALL, (nodes, out) -> scanInJdk(nodes)));
         return cases;
     }
 
     private static List<Case> dataCases() {
         return List.of(
-                tablesCase("LCS tables", "data_per_node: 40MiB, compaction: LCS"),
-                tablesCase("tables of rows", "rows: 4, row: 20B, sstables: 1"),
-                keyspacesCase("keyspaces", "data_per_node: 40MiB"),
-                keyspacesCase("keyspaces of rows", "rows: 4, row: 20B, sstables: 1"),
+                tablesCase("tables", "data_per_node: 40MiB"),
+                tablesCase("LCS tables", "data_per_node: 64MiB, compaction: LCS"),
+                new Case("few tables of rows", TABLES / 2, (count, out) -> moveData(tables(count, FEW_ROWS), out)),
+                keyspacesCase("keyspaces", KEYSPACES, "data_per_node: 40MiB"),
                 new Case("CREATE TABLE", TABLES, GrowthTest::createTables),
-                // A sample of the backlog buckets all SSTables if a compaction has ended since the previous sample.
-                sstablesCase("SSTables", 8 << 20).allowing(".*table.SizeTiered.Bucket.add", 2),
+                // These take many samples of the backlog to compact.
+                sstablesCase("SSTables", 8 << 20),
                 // These are compacted within few samples, so that the work of each compaction shows.
                 sstablesCase("small SSTables", 64 << 10).forbiddingOneScanPer(SSTABLES_PER_COMPACTION),
                 new Case("rows", ROWS, (count, out) -> moveData(tables(1, "row: 20B, rows: " + count), out)),
                 new Case("planted tables", TABLES, (count, out) -> scanInJdk(count)),
-                new Case("planted keyspaces", TABLES, (count, out) -> scanKeyspaces(count)),
+                new Case("planted keyspaces", KEYSPACES, (count, out) -> scanKeyspaces(count)),
                 new Case("planted SSTables", SSTABLES, (count, out) -> scanInJdk(count)));
+    }
+
+    /** Returns the cases that mostly repeat the work of other cases. */
+    private static List<Case> variationCases() {
+        return List.of(
+                operationCase("bootstrap"),
+                tablesCase("tables of rows", FEW_ROWS),
+                keyspacesCase("many keyspaces", TABLES, "data_per_node: 40MiB"),
+                keyspacesCase("keyspaces of rows", TABLES, FEW_ROWS));
+    }
+
+    private static Case operationCase(String operation) {
+        return new Case(operation, SMALL, (nodes, out) -> operate(operation, nodes, out))
+                // As in Akka Cluster, each of a node's gossip messages has a digest entry for every bucket of nodes.
+                .allowing(".*gossip.Membership(Table|Digest).*", 10);
     }
 
     private static Case tablesCase(String name, String keys) {
         return new Case(name, TABLES, (count, out) -> moveData(tables(count, keys), out));
     }
 
-    private static Case keyspacesCase(String name, String keys) {
-        return new Case(name, TABLES, (count, out) -> moveData(keyspaces(count, keys), out));
+    private static Case keyspacesCase(String name, int size, String keys) {
+        return new Case(name, size, (count, out) -> moveData(keyspaces(count, keys), out));
     }
 
     private static Case sstablesCase(String name, long sstableBytes) {
