@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.ringsim.network.wire.FormatVersion;
+import io.ringsim.network.wire.SchemaCachingWriter;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import java.io.IOException;
@@ -113,9 +114,13 @@ class FormatsTest {
 
     @Test
     void everyUserOfTheCodecListsItsTypes() {
-        var users = MainClasses.ALL.get(WireCodec.class).getMethods().stream()
+        List<JavaClass> codecs =
+                List.of(MainClasses.ALL.get(WireCodec.class), MainClasses.ALL.get(SchemaCachingWriter.class));
+        var users = codecs.stream()
+                .flatMap(codec -> codec.getMethods().stream())
                 .flatMap(method -> method.getAccessesToSelf().stream())
                 .map(access -> access.getOriginOwner())
+                .filter(user -> !codecs.contains(user))
                 .map(JavaClass::getName)
                 .map(name -> name.replaceAll(".*\\.|\\$.*", ""))
                 .distinct();
