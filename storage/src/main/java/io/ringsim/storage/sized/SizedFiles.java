@@ -235,6 +235,9 @@ final class SizedFiles {
      * at a time. Otherwise, each thread may be compacting any table that has changed.
      */
     DiskUsage largestAssumedCopies() {
+        if (!stored.containsKey(Sizes.ASSUMED)) {
+            return DiskUsage.NONE;
+        }
         if (!isCleaning) {
             var compacted = largestCopyFirst.stream().limit(RunningRewrites.THREADS);
             return new DiskUsage(
