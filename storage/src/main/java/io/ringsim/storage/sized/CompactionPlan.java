@@ -5,12 +5,14 @@ import io.ringsim.storage.WriteTimes;
 import io.ringsim.storage.sized.SizedSSTable.Origin;
 import io.ringsim.storage.table.SizeTiered;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -42,7 +44,8 @@ final class CompactionPlan {
 
     /**
      * The groups of SSTables that wait for a compaction. Each compaction takes its inputs from one group. Under STCS,
-     * only the smallest SSTables are in groups: see {@link #addSmallestTiers}.
+     * only the smallest SSTables are in groups: see {@link #addSmallestTiers}. Under TWCS, groups are added
+     * on demand: see {@link #addNextWindow}.
      */
     private final List<List<SizedSSTable>> buckets = new ArrayList<>();
 
@@ -52,7 +55,23 @@ final class CompactionPlan {
     /** The SSTables of LCS and UCS that need no compaction. */
     private final List<SizedSSTable> settled = new ArrayList<>();
 
-    CompactionPlan(SizedTable table, TableLayout layout, RunningRewrites rewrites, WriteTimes unexpired) {
+    /** The windows of TWCS that wait for a compaction and have no bucket yet, newest first. */
+    private Iterator<SortedSet<SizedSSTable>> olderWindows = Collections.emptyIterator();
+
+    /** The bytes that wait for a compaction under TWCS and are in no bucket. */
+    private long unlistedBytes;
+
+    /**
+     * Creates a plan, which is valid until the table changes.
+     *
+     * @param windows supplies the windows of the table. Only TWCS calls it.
+     */
+    CompactionPlan(
+            SizedTable table,
+            TableLayout layout,
+            RunningRewrites rewrites,
+            WriteTimes unexpired,
+            Supplier<TimeWindows> windows) {
         this.rewrites = rewrites;
         this.table = table;
         this.layout = layout;
@@ -64,7 +83,7 @@ final class CompactionPlan {
         this.busyNames = namesOf(running);
         switch (strategy) {
             case SIZE_TIERED -> addSmallestTiers();
-            case TIME_WINDOW -> addWindows(idleOf(table.smallestFirst(), Integer.MAX_VALUE));
+            case TIME_WINDOW -> findIdleWindows(windows.get());
             case LEVELED, UNIFIED -> addShards(idleOf(table.sstables(), Integer.MAX_VALUE));
         }
     }
@@ -97,22 +116,27 @@ final class CompactionPlan {
         }
     }
 
-    /** Adds a bucket for each time window that has a new SSTable and no running compaction, newest window first. */
-    private void addWindows(List<SizedSSTable> idle) {
-        var windows = new TreeMap<Long, List<SizedSSTable>>(Comparator.reverseOrder());
-        for (var sstable : idle) {
-            windows.computeIfAbsent(layout.windowOf(sstable.data()), any -> new ArrayList<>())
-                    .add(sstable);
-        }
-        for (var sstable : running) {
-            windows.remove(layout.windowOf(sstable.data()));
-        }
+    private void findIdleWindows(TimeWindows windows) {
+        var busy =
+                running.stream().map(sstable -> layout.windowOf(sstable.data())).collect(Collectors.toSet());
+        olderWindows = windows.dueExcept(busy);
+        unlistedBytes = windows.dueBytesExcept(busy);
+    }
 
-        for (var window : windows.values()) {
-            if (window.size() >= minInputs(window) && window.stream().anyMatch(CompactionPlan::isNew)) {
-                buckets.add(window);
-            }
+    /**
+     * Adds a bucket for the next window, and returns whether there was one. The bucket has at most one SSTable more than
+     * the threads can take, because each finished compaction leads to a new plan.
+     */
+    private boolean addNextWindow() {
+        if (!olderWindows.hasNext()) {
+            return false;
         }
+        var smallest = olderWindows.next().stream()
+                .limit((long) RunningRewrites.THREADS * tiers.maxThreshold() + 1)
+                .toList();
+        buckets.add(new ArrayList<>(smallest));
+        unlistedBytes -= bytesOf(List.of(smallest));
+        return true;
     }
 
     /** Puts the new and the partly expired SSTables into a single bucket, and all others into {@link #settled}. */
@@ -135,17 +159,16 @@ final class CompactionPlan {
         }
     }
 
-    private static boolean isNew(SizedSSTable sstable) {
+    static boolean isNew(SizedSSTable sstable) {
         return sstable.origin() != Origin.COMPACTED;
     }
 
     /**
-     * Returns the minimum number of SSTables for a compaction of the bucket. Under TWCS, one flushed SSTable is enough,
-     * because it models all the flushes of its time window.
+     * Returns the minimum number of SSTables for a compaction of a bucket, given its first. Under TWCS, one flushed
+     * SSTable is enough, because it models all the flushes of its time window.
      */
-    private int minInputs(List<SizedSSTable> bucket) {
-        boolean isFlushedWindow =
-                strategy == Compaction.TIME_WINDOW && bucket.get(0).origin() == Origin.FLUSHED;
+    static int minInputs(Compaction strategy, SizedSSTable first) {
+        boolean isFlushedWindow = strategy == Compaction.TIME_WINDOW && first.origin() == Origin.FLUSHED;
         return strategy.isSharded() || isFlushedWindow ? 1 : 2;
     }
 
@@ -167,9 +190,10 @@ final class CompactionPlan {
             return Optional.empty();
         }
         int maxInputs = strategy == Compaction.UNIFIED ? tiers.minThreshold() : tiers.maxThreshold();
-        for (var bucket : buckets) {
+        for (int i = 0; i < buckets.size() || addNextWindow(); i++) {
+            var bucket = buckets.get(i);
             var inputs = selectFitting(bucket, maxInputs, space);
-            if (inputs.size() >= minInputs(bucket)) {
+            if (inputs.size() >= minInputs(strategy, bucket.getFirst())) {
                 var rewrite = newRewrite(inputs, space);
                 running.addAll(rewrite.inputs());
                 bucket.subList(0, inputs.size()).clear();
@@ -234,7 +258,7 @@ final class CompactionPlan {
      */
     LongSupplier backlog() {
         if (strategy != Compaction.SIZE_TIERED || !hasWaitingSSTables()) {
-            long bytes = bytesOf(List.of(running)) + bytesOf(buckets);
+            long bytes = bytesOf(List.of(running)) + bytesOf(buckets) + unlistedBytes;
             return () -> bytes;
         }
         var compacting = List.copyOf(running);
@@ -265,6 +289,6 @@ final class CompactionPlan {
     }
 
     boolean hasWaitingSSTables() {
-        return !buckets.isEmpty();
+        return !buckets.isEmpty() || olderWindows.hasNext();
     }
 }

@@ -55,6 +55,9 @@ final class SizedFiles {
     /** The cached compaction plans of the changed tables. A plan is removed when it is out of date. */
     private final Map<TableId, CompactionPlan> plans = new LinkedHashMap<>();
 
+    /** The windows of each TWCS table that has had a plan. Unlike the plans, they outlast changes. */
+    private final Map<TableId, TimeWindows> windows = new HashMap<>();
+
     /** The rewrites that the running cleanup has not started. */
     private final Deque<Rewrite> pendingCleanup = new ArrayDeque<>();
 
@@ -269,6 +272,9 @@ final class SizedFiles {
             if (data.bytes() > 0) {
                 int generation = generations.merge(table, 1, Integer::sum);
                 live = live.with(SizedTable.nameOf(generation), data, origin);
+                if (windows.containsKey(table)) {
+                    windowsOf(table).add(live.sstables().getLast());
+                }
                 usedBytes += data.bytes();
             }
         }
@@ -283,6 +289,9 @@ final class SizedFiles {
                 removed.stream().allMatch(live::contains), "%s has lost inputs of a rewrite", table);
         for (var sstable : removed) {
             live = live.without(sstable);
+            if (windows.containsKey(table)) {
+                windowsOf(table).remove(sstable);
+            }
             obsolete.put(sstable.id(), sstable.bytes());
             countObsolete(sstable.id(), sstable.bytes());
             deleteIfUnused(sstable.id());
@@ -391,6 +400,7 @@ final class SizedFiles {
             usedBytes -= sstable.bytes() - remainingData.bytes();
         }
         replaceTable(rest);
+        windows.remove(table);
         return removedParts;
     }
 
@@ -509,7 +519,16 @@ final class SizedFiles {
     private CompactionPlan planOf(TableId table) {
         return plans.computeIfAbsent(
                 table,
-                any -> new CompactionPlan(store.table(table), ring.layout(table), rewrites, unexpiredTimes(table)));
+                any -> new CompactionPlan(
+                        store.table(table),
+                        ring.layout(table),
+                        rewrites,
+                        unexpiredTimes(table),
+                        () -> windowsOf(table)));
+    }
+
+    private TimeWindows windowsOf(TableId table) {
+        return windows.computeIfAbsent(table, any -> new TimeWindows(store.table(table), ring.layout(table)));
     }
 
     long compactedWrites(TableId table) {

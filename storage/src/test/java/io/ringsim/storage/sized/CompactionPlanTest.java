@@ -82,7 +82,8 @@ class CompactionPlanTest {
 
     private CompactionPlan planOf(SizedTable table, Compaction strategy) {
         var layout = SizedTables.layout(TABLE, TableShape.DEFAULTS.withCompaction(strategy), 0);
-        return new CompactionPlan(table, layout, rewrites, WriteTimes.since(Long.MIN_VALUE));
+        return new CompactionPlan(
+                table, layout, rewrites, WriteTimes.since(Long.MIN_VALUE), () -> new TimeWindows(table, layout));
     }
 
     static LongStream seeds() {
