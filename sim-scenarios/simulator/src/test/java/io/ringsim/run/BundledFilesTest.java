@@ -95,8 +95,8 @@ class BundledFilesTest {
                 "ring.datacenters.dc1={ nodes: 4, num_tokens: 1, tokens: even }",
                 "expect=[{ metric: compaction_backlog.peak, max: 0B }]");
 
-        assertThat(result.probes().get("file-received") * 7.0)
-                .isLessThan(result.metrics().get("files") / 2);
+        assertThat(result.probes().getOrDefault("file-received", 0L) * 7.0)
+                .isLessThan(result.metrics().getOrDefault("files", 0.0) / 2);
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.schema.SchemaOutcome.Obstacle;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +49,7 @@ final class BarrierWait {
     private Deque<ProgressBarrier.Group> unfenced = new ArrayDeque<>();
 
     /** The peers that were up at the last full check. */
-    private Set<NodeId> checkedUp = Set.of();
+    private Set<NodeId> checkedUp = Collections.emptySet();
 
     private boolean hasEnded;
     private int resendsSinceProgress;

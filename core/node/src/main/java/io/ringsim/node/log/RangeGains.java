@@ -77,7 +77,7 @@ final class RangeGains {
                 unfetched.add(new KeyspaceRanges(keyspace.name(), gained));
             }
         }
-        return unfetched;
+        return List.copyOf(unfetched);
     }
 
     private static List<TokenRange> lostIn(Keyspace keyspace, List<RangeLoss> losses) {

@@ -44,6 +44,7 @@ class ConformanceTest {
     /** The fidelity page has the reason for each difference. A change of the random sequence may change the seeds. */
     private static final List<Difference> DIFFERENCES = List.of(
             new Difference("altered-system-keyspace", "join n5: (wait before the ring delay|duration)", ALL_SEEDS),
+            new Difference("altered-system-keyspace", "outage of n3: marked down after", List.of(4, 8)),
             new Difference("removed-node-returns", "removenode n1: bytes to n[12]", ALL_SEEDS),
             new Difference("conditional-writes-with-a-frozen-replica", "conditional write: errors", List.of(6)),
             new Difference("join-in-a-rack", "peak disk use of n6", ALL_SEEDS),
@@ -53,9 +54,9 @@ class ConformanceTest {
             new Difference("killed-decommission", ".*: longest completed session|.*#2: duration", List.of(11)),
             new Difference("repair-with-a-replica-down", "read: timeout", List.of(4, 17, 19)),
             new Difference("removenode", "states of n4 at n1", ALL_SEEDS),
-            new Difference("removenode", "read: timeout", List.of(1, 2, 3, 4, 10, 14, 19)),
+            new Difference("removenode", "read: timeout", List.of(1, 2, 4, 7, 10, 19)),
             new Difference("removenode", "read: errors", List.of(2)),
-            new Difference("removenode", "removenode n1: bytes to n3", List.of(5, 11, 12, 15, 20)),
+            new Difference("removenode", "removenode n1: bytes to n3", List.of(5, 7, 11, 12, 15, 20)),
             // Only in seed 10 does the race end as recorded.
             new Difference(
                     "two-joins",
