@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -95,8 +96,8 @@ class BundledFilesTest {
                 "ring.datacenters.dc1={ nodes: 4, num_tokens: 1, tokens: even }",
                 "expect=[{ metric: compaction_backlog.peak, max: 0B }]");
 
-        assertThat(result.probes().getOrDefault("file-received", 0L) * 7.0)
-                .isLessThan(result.metrics().getOrDefault("files", 0.0) / 2);
+        assertThat(requireNonNull(result.probes().get("file-received")) * 7.0)
+                .isLessThan(requireNonNull(result.metrics().get("files")) / 2);
     }
 
     @ParameterizedTest
