@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +26,7 @@ final class TimeWindows {
     private final Map<Long, Window> windows = new HashMap<>();
 
     /** The windows that have a new SSTable and enough SSTables for a compaction, newest first. */
-    private final SortedMap<Long, Window> due = new TreeMap<>(Comparator.reverseOrder());
+    private final NavigableMap<Long, Window> due = new TreeMap<>(Comparator.reverseOrder());
 
     private long dueBytes;
 

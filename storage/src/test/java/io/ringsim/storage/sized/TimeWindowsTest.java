@@ -53,7 +53,10 @@ class TimeWindowsTest {
         }
 
         long before = allocatedBytes();
-        files.finishRewrites(SPACE, () -> files.takeBacklogs((table, backlog) -> backlog.getAsLong()));
+        files.finishRewrites(
+                SPACE,
+                () -> files.takeBacklogs(
+                        (table, backlog) -> assertThat(backlog.getAsLong()).isNotNegative()));
         long work = allocatedBytes() - before;
 
         assertThat(files.store().table(TABLE).sstables())
