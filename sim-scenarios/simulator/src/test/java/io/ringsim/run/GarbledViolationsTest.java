@@ -160,7 +160,7 @@ class GarbledViolationsTest {
                       - { at: 5s, fault: crash, node: all, restart_after: 1s }
                       - { at: 20s, do: bootstrap, node: n4 }
                       - { after: previous, fault: kill, node: n3 }
-                      - { after: previous, wait: 40s, do: assassinate, node: n3, retry: 10s }
+                      - { after: previous, wait: 40s, do: assassinate, node: n3 }
                     """), false);
                 default -> decisions(new RingRunner(), read("""
                         timeline: [{ at: 1s, do: flush, node: n1 }]

@@ -270,7 +270,7 @@ class MetricsTest {
                 timeline=[
                   { at: 10s, do: bootstrap, node: n5, dc: dc2, auto_bootstrap: false },
                   { after: previous, do: alter, node: n1, keyspace: app, dc: dc2, replication_factor: 1 },
-                  { after: previous, do: rebuild, node: n5, from: dc1 }]""");
+                  { after: previous, do: rebuild, node: n5, keyspace: app, from: dc1 }]""");
 
         var alter = result.operations().get(1);
         var end = result.operations().get(2).ended();

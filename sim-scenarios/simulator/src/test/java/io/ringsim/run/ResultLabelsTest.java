@@ -221,14 +221,15 @@ class ResultLabelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UCS, 200MiB", "LCS, 40MiB"})
-    void aSmallLargestSSTableShrinksTheShards(String strategy, String size) {
+    @CsvSource({"5.0, UCS, 200MiB", "4.1, LCS, 40MiB"}) // In 5.0, the LCS files of a decommission keep their levels.
+    void aSmallLargestSSTableShrinksTheShards(String version, String strategy, String size) {
+        var profile = "profile=" + version;
         var table = TABLE + "={ data_per_node: 20GiB, compaction: " + strategy;
         var scaleIn = "timeline=[{ at: 10s, do: decommission, node: dc1, count: 3 }]";
-        long byDefault = peakOfPhase(run(scaleIn, table + " }"), 1);
-        long withShardSize = peakOfPhase(run(scaleIn, table + ", sstable_size: " + size + " }"), 1);
+        long byDefault = peakOfPhase(run(profile, scaleIn, table + " }"), 1);
+        long withShardSize = peakOfPhase(run(profile, scaleIn, table + ", sstable_size: " + size + " }"), 1);
 
-        assertThat(peakOfPhase(run(scaleIn, table + ", max_sstable_size: " + size + " }"), 1))
+        assertThat(peakOfPhase(run(profile, scaleIn, table + ", max_sstable_size: " + size + " }"), 1))
                 .isEqualTo(withShardSize)
                 .isLessThan(byDefault - (1L << 30));
     }
