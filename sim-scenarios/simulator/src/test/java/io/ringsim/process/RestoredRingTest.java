@@ -2,6 +2,7 @@ package io.ringsim.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.SimulatedDisk;
@@ -15,7 +16,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows the "Backup and restore" steps of the deployment guide while clients write. */
+/**
+ * Restores all hosts from copies of their directories that were taken in turn, while clients wrote. A later copy can
+ * prove that an earlier one is old, so the operator accepts the directories.
+ */
 @Tag("agent")
 @Tag("full")
 class RestoredRingTest {
@@ -41,6 +45,7 @@ class RestoredRingTest {
             ALL.forEach(hosts::crash);
             for (int host : ALL) {
                 hosts.disks(host).putAll(backups.get(host - 1));
+                new LinesFile(hosts.disk(host, new NodeId("host")), "accept-directories").write(List.of());
                 hosts.start(host);
             }
 
