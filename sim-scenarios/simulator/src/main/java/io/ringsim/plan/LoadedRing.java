@@ -115,7 +115,7 @@ public record LoadedRing(
         return ofCluster(ImportedCluster::tables);
     }
 
-    List<Keyspace> systemKeyspaces() {
+    public List<Keyspace> systemKeyspaces() {
         return ofCluster(importedCluster -> importedCluster.files().systemKeyspaces());
     }
 

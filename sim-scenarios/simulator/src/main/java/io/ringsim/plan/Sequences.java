@@ -12,7 +12,9 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 
@@ -132,6 +135,27 @@ public final class Sequences {
         joins.forEach(join -> steps.add(
                 new OperatorAction.Requested(new Rebuild(join.node(), Optional.of(source), Optional.empty()))));
         return steps;
+    }
+
+    /**
+     * Returns a scenario in which the system keyspaces that it does not declare have replicas in every datacenter.
+     * Operators alter them when they add a datacenter, but the output of {@code nodetool status} does not show that.
+     */
+    public static Scenario withAlteredSystemKeyspaces(Scenario scenario) {
+        var topology = Change.settledTopology(scenario);
+        var factors = new TreeMap<String, String>();
+        for (String datacenter : topology.ring().datacenters()) {
+            factors.put(
+                    datacenter,
+                    Integer.toString(Math.min(
+                            SYSTEM_REPLICAS, topology.nodesIn(datacenter).size())));
+        }
+        var replication = new KeyspaceSpec.Replication("NetworkTopologyStrategy", factors);
+        var keyspaces = new ArrayList<>(scenario.keyspaces());
+        for (var system : scenario.profile().operations().rules().unalteredSystemKeyspaces(topology.keyspaces())) {
+            keyspaces.add(new KeyspaceSpec(system.name(), replication, List.of()));
+        }
+        return scenario.withKeyspaces(keyspaces);
     }
 
     private static boolean isPerDatacenter(Topology topology, String keyspaceName) {

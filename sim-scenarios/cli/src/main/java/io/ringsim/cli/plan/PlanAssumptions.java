@@ -51,6 +51,12 @@ final class PlanAssumptions {
             assumptions.add(
                     "the ring's history is unknown, so cleanup rewrites every SSTable; it skips those with nothing to drop");
         }
+        if (isImported
+                && planned.keyspaces().size()
+                        > loaded.keyspaces().size() + loaded.systemKeyspaces().size()) {
+            assumptions.add("the system keyspaces have replicas in every datacenter; with SimpleStrategy, a rebuild"
+                    + " from one datacenter fails, so alter them first (--with schema.cql)");
+        }
         if (reusesRackNames(loaded, planned)) {
             assumptions.add(
                     "the new datacenter reuses rack names, so a rebuild prefers the sources of the same rack (--rack)");

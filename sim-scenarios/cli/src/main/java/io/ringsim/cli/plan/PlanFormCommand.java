@@ -107,9 +107,13 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
                     .map(keyspace -> keyspace.mapTables(table -> table.withNeedsCleanup(true)));
             return Change.operation(base.withKeyspaces(keyspaces.toList()), action);
         }
+        boolean crossesDatacenters =
+                request instanceof Rebuild && base.ring().datacenters().size() > 1;
+        var assumed =
+                crossesDatacenters && ring.imported().isPresent() ? Sequences.withAlteredSystemKeyspaces(base) : base;
         return steps.size() > 1
-                ? Change.sequence(form.name(), base, steps)
-                : PlanCommand.singleOperation(ring, base, action, request.deadNode());
+                ? Change.sequence(form.name(), assumed, steps)
+                : PlanCommand.singleOperation(ring, assumed, action, request.deadNode());
     }
 
     /** Returns the replication changes without which a rebuild from another datacenter would stream nothing. */

@@ -228,6 +228,7 @@ class SimulatedPlansTest {
         assertThat(ran.exitCode()).isEqualTo(1);
         assertThat(ran.out())
                 .startsWith("Verdict: will fail\n! rebuild 10.8.3.21: its sources are empty")
+                .contains("the system keyspaces have replicas in every datacenter")
                 .contains("10.2 GiB is missed", "     nodetool rebuild -- us-west-2\n")
                 .doesNotContain("nodetool rebuild\n");
     }
