@@ -63,7 +63,7 @@ class ReportPagesTest {
         WARNED("run %grow.yaml --vary model.disk.capacity=150MiB,1TiB"),
         LARGE("run @large-ring.yaml"),
         OUTAGE("run @experiments/datacenter-outage.yaml"),
-        BUG("run @tutorial/6-bug.yaml --seed 12"),
+        BUG("run @tutorial/6-bug.yaml --seed 11"),
         FAULTS("run @faults.yaml --seed 8 --set model.ring_delay=10s");
 
         private final String line;
