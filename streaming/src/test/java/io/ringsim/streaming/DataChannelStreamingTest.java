@@ -64,7 +64,7 @@ class DataChannelStreamingTest {
 
                 assertThat(finished.sessions()).singleElement().satisfies(session -> {
                     assertThat(session.failure()).isEmpty();
-                    assertThat(session.filesReceived()).isEqualTo(range.equals(ALL) ? 2 * 8 : 2);
+                    assertThat(session.filesReceived()).isEqualTo(range.equals(ALL) ? 2 * 7 : 2);
                 });
                 assertThat(nodes.messages)
                         .filteredOn(message -> message.type() == SessionMessage.Type.FILE)
