@@ -51,7 +51,7 @@ final class NodeLifecycle {
         }
     }
 
-    /** Returns whether the node is a member that has started in write survey mode, and waits to be told to join. */
+    /** Returns whether the node is a member that has started in write survey mode, and waits for a request to join. */
     boolean isMemberInSurvey() {
         return isSurveyStarted && state.mode() == Mode.STARTING;
     }
