@@ -21,14 +21,14 @@ class PagesTest {
 
     /** {@link PrintedCommandsTest} compares the output with that of the command. */
     @Test
-    void theReadmeOpensWithAShortScenarioAndItsWholeOutput() throws IOException {
+    void theReadmeOpensWithTheFirstCommandItsWholeOutputAndAShortScenario() throws IOException {
         var blocks = Guide.read("README.md").blocks();
 
-        assertThat(blocks.get(0).text().lines()).hasSizeLessThanOrEqualTo(15);
-        assertThat(blocks.get(1).isCommands()).isTrue();
-        assertThat(Repository.read(".ci/run")).contains(blocks.get(1).text().strip());
-        assertThat(blocks.get(2).kind()).isEqualTo("text");
-        assertThat(blocks.get(2).text()).contains(": passed (").doesNotContain("...", "Warning");
+        assertThat(blocks.get(0).isCommands()).isTrue();
+        assertThat(Repository.read(".ci/run")).contains(blocks.get(0).text().strip());
+        assertThat(blocks.get(1).kind()).isEqualTo("text");
+        assertThat(blocks.get(1).text()).contains(": passed (").doesNotContain("...", "Warning");
+        assertThat(blocks.get(2).text().lines()).hasSizeLessThanOrEqualTo(15);
     }
 
     @Test
