@@ -32,6 +32,19 @@ class PagesTest {
     }
 
     @Test
+    void theReadmeCountsThePredictionsAsTheReferenceDoes() {
+        var count = Pattern.compile("(\\w+) recordings were \\[predicted")
+                .matcher(Repository.read("README.md"))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(Repository.read("docs/reference/fidelity.md"))
+                .containsPattern(count + " of the \\d+ recordings are blind predictions");
+    }
+
+    @Test
     void theChineseReadmeHasTheSameTimes() {
         assertThat(numbers(results("docs/zh/README.md", "证据")))
                 .isNotEmpty()
