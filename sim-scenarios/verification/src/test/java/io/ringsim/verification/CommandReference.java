@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -27,11 +28,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Generates the command reference from the help, and from {@code command-uses.properties}, which says when to use each
- * command. Options that several commands share are listed once.
+ * Generates the command reference from the help, and from {@code command-uses.properties}, which adds to it. Options
+ * that several commands share are listed once.
  */
 final class CommandReference {
     private static final int WIDTH = 110;
+    private static final String RUN = "A run folder, such as out/latest.";
     private static final String USES = "sim-scenarios/verification/src/test/resources/command-uses.properties";
 
     /** Options that one class declares for several commands. */
@@ -69,6 +71,9 @@ final class CommandReference {
     /** The command that has each of the other options, by the option's field. */
     private final Map<Object, String> owners = new LinkedHashMap<>();
 
+    /** The first command that describes each of those options, by the option's name and meaning. */
+    private final Map<String, CommandSpec> describers = new LinkedHashMap<>();
+
     /** Returns the page. Can be called once, because it changes the commands. */
     StringBuilder page() throws IOException {
         var page = new StringBuilder("""
@@ -76,7 +81,7 @@ final class CommandReference {
 
             <!-- Generated from the commands' help and command-uses.properties by ReferencePagesTest. -->
 
-            Use this page to choose a command and to look up its options. `./ringsim COMMAND --help` has examples.
+            Use this page to choose a command and to look up its options. `./ringsim COMMAND --help` has examples. `RUN` is a run folder, such as `out/latest`.
             All commands accept the [global options](#global-options), and use the same [exit codes](exit-codes.md). A subcommand also accepts the shared options of its command.
             """);
         uses.load(new StringReader(Repository.read(USES)));
@@ -118,17 +123,20 @@ final class CommandReference {
 
         var key = spec.qualifiedName(".").substring("ringsim.".length());
         var use = uses.remove(key);
-        assertThat(use).as("the entry %s of %s", key, USES).isNotNull();
         var details = uses.remove(key + ".details");
 
         var synopsis = synopsis(command);
         options.forEach(option -> moveIfShared(option, spec));
+        var ownOptions = new ArrayList<>(spec.options());
+        var repeated = removeRepeated(ownOptions, spec);
         var text = new StringBuilder("\n### " + name + "\n\n")
-                .append(String.join(" ", spec.usageMessage().description()) + " " + use)
+                .append(String.join(" ", spec.usageMessage().description()))
+                .append(use == null ? "" : " " + use)
                 .append(details == null ? "" : " See " + details + ".")
                 .append(links.isEmpty() ? "" : " Shared options: " + links + ".")
+                .append(repeated)
                 .append("\n\n")
-                .append(block(synopsis + arguments(command) + (details == null ? notes(spec) : "")));
+                .append(block(synopsis + arguments(spec, ownOptions) + (details == null ? notes(spec) : "")));
         subcommands(command).forEach(subcommand -> text.append(sections(subcommand, groups)));
         return text.toString();
     }
@@ -149,9 +157,32 @@ final class CommandReference {
         return words.isEmpty() ? "" : "Usage: " + spec.qualifiedName() + " " + String.join(" ", words) + "\n";
     }
 
-    private static String arguments(CommandLine command) {
-        var help = new CommandLine.Help(command.getCommandSpec(), CommandLine.Help.defaultColorScheme(Ansi.OFF));
-        return help.parameterList() + help.optionList();
+    /** Removes the options that an earlier command describes, and returns sentences that link to those commands. */
+    private String removeRepeated(List<OptionSpec> options, CommandSpec command) {
+        var namesByCommand = new LinkedHashMap<String, StringJoiner>();
+        for (var option : List.copyOf(options)) {
+            // The help of admin is that of plan, after the name of the operation.
+            var meaning = String.join(" ", option.description()).replaceFirst("^For \\w+: ", "");
+            var first = describers.putIfAbsent(option.longestName() + meaning.toLowerCase(Locale.ROOT), command);
+            if (first != null && !option.required()) {
+                options.remove(option);
+                namesByCommand
+                        .computeIfAbsent(first.qualifiedName(), any -> new StringJoiner(", "))
+                        .add("`" + option.longestName() + "`");
+            }
+        }
+        var sentences = new StringBuilder();
+        namesByCommand.forEach((other, names) -> sentences.append(
+                " As for [`" + other.substring("ringsim ".length()) + "`](#" + other.replace(' ', '-') + "): " + names + "."));
+        return sentences.toString();
+    }
+
+    private static String arguments(CommandSpec command, List<OptionSpec> options) {
+        var help = new CommandLine.Help(command, CommandLine.Help.defaultColorScheme(Ansi.OFF));
+        var parameters = command.positionalParameters().stream()
+                .filter(parameter -> !List.of(parameter.description()).equals(List.of(RUN)))
+                .toList();
+        return help.parameterList(parameters) + help.optionListExcludingGroups(options);
     }
 
     /** Returns the notes of the help, without its examples. */

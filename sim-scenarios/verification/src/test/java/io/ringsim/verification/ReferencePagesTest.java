@@ -1,10 +1,14 @@
 package io.ringsim.verification;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
+import io.ringsim.hardware.NodeResource;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.setting.SettingTable;
 import io.ringsim.metric.Metric;
@@ -15,6 +19,8 @@ import io.ringsim.ring.Improvement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -60,14 +66,13 @@ class ReferencePagesTest {
 
             <!-- Generated from Assertion by ReferencePagesTest. -->
 
-            Look up an assertion here when a run or a host reports its name. An assertion is a rule of a protocol, which is evaluated at the event where it could break.
+            Look up an assertion here when a run or a host reports its name. An assertion is a rule of a protocol, which is evaluated at the event where it could break. Its sentence is quoted from the linked design page, which gives the reason.
             A failure is a bug in RingSim: it [ends a simulated run](checks.md#protocol-assertions), and a host fails the request or operation, logs the failure and [counts it](metrics.md).
             """);
         var pages =
                 Stream.of(Assertion.values()).map(Assertion::page).distinct().toList();
         for (var design : pages) {
-            page.append("\n## Rules of " + design + "\n\nThe [design page](../design/" + design
-                    + ".md) gives the reasons.\n\n");
+            page.append("\n## Rules of [" + design + "](../design/" + design + ".md)\n\n");
             for (var rule : Assertion.values()) {
                 if (rule.page().equals(design)) {
                     page.append("- `" + rule + "`: " + rule.sentence() + "\n");
@@ -110,28 +115,44 @@ class ReferencePagesTest {
     void theReferenceOfRunMetricsListsTheTable() throws IOException {
         var path = "docs/reference/run-metrics.md";
         var header = "| metric | suffix | value |\n|---|---|---|\n";
-        var tables = new ArrayList<StringBuilder>();
+        var tables = new ArrayList<Set<String>>();
         var firstMetrics = new ArrayList<>(FIRST_METRICS);
-        for (var row : MetricTable.BUILT_IN.rows()) {
-            var metric = row.metric();
-            if (firstMetrics.remove(metric.name())) {
-                tables.add(new StringBuilder(header));
+        var metricsByName = MetricTable.BUILT_IN.rows().stream()
+                .map(MetricTable.Row::metric)
+                .collect(groupingBy(Metric::name, LinkedHashMap::new, toList()));
+        metricsByName.forEach((name, inEachUnit) -> {
+            if (firstMetrics.remove(name)) {
+                tables.add(new LinkedHashSet<>());
             }
-            var suffix = metric.column().substring(metric.name().length());
-            tables.get(tables.size() - 1)
-                    .append("| `" + metric.name() + "` | " + (suffix.isEmpty() ? "" : "`" + suffix + "`") + " | "
-                            + metric.description()
-                            + (metric.direction() == Metric.Direction.LOWER_IS_BETTER ? "" : "; higher is better")
-                            + ". |\n");
-        }
+            tables.getLast().add(row(inEachUnit));
+        });
         var texts = Repository.read(path).split(Pattern.quote(header) + "(\\|.*\n)*", -1);
         assertThat(texts).as("the texts around the tables").hasSize(tables.size() + 1);
 
         var page = new StringBuilder(texts[0]);
         for (int i = 0; i < tables.size(); i++) {
-            page.append(tables.get(i)).append(texts[i + 1]);
+            page.append(header).append(String.join("", tables.get(i))).append(texts[i + 1]);
         }
         Repository.assertGenerated(path, page);
+    }
+
+    /** Returns the row of a metric. The same metric of each resource has the same row. */
+    private static String row(List<Metric> inEachUnit) {
+        var metric = inEachUnit.getFirst();
+        var name = metric.name();
+        var suffixes = inEachUnit.stream()
+                .filter(each -> !each.column().equals(each.name()))
+                .map(each -> "`" + each.column().substring(each.name().length()) + "`")
+                .collect(joining(", "));
+        var description = metric.description();
+        for (var resource : NodeResource.values()) {
+            if (name.startsWith(resource.metricPrefix() + ".")) {
+                name = name.replace(resource.metricPrefix(), "RESOURCE");
+                description = description.replace(resource.label(), "RESOURCE");
+            }
+        }
+        return "| `" + name + "` | " + suffixes + " | " + description
+                + (metric.direction() == Metric.Direction.LOWER_IS_BETTER ? "" : "; higher is better") + ". |\n";
     }
 
     @Test
@@ -162,17 +183,15 @@ class ReferencePagesTest {
 
             ## Settings shared with scenarios
 
-            Use these to tune streaming, requests and compaction. To try a value first, set it in a scenario's [`model`](scenario.md#model), with `_` for `-`.
-            A rate can also be a HOCON size, such as `24MiB`, and 0 means unlimited.
+            These keys tune streaming, requests and compaction. They are described under a scenario's [`model`](scenario.md#model), with `_` for `-`, where you can also try a value first.
+            A rate can also be a HOCON size, such as `24MiB`, and 0 means unlimited. A host has these defaults:
 
-            | key | default | description |
-            |---|---|---|
+            ```hocon
             """);
         for (var setting : SettingTable.ofRealNodes()) {
-            var key = setting.hostKey();
-            page.append(
-                    "| `" + key + "` | `" + HostKeys.DEFAULTS.getString(key) + "` | " + setting.description() + " |\n");
+            page.append(setting.hostKey() + " = " + HostKeys.DEFAULTS.getString(setting.hostKey()) + "\n");
         }
+        page.append("```\n");
 
         Repository.assertGenerated("docs/reference/host-configuration.md", page);
     }

@@ -48,7 +48,7 @@ class ScenarioReferenceTest {
                     "workload",
                     "Add a workload to see what clients would notice. They measure latencies and errors, and"
                             + " [check every response](checks.md#what-clients-check)."),
-            new Section("arrival", "A value of `when` that [selects a message](faults.md#start-a-step-at-a-message)."));
+            new Section("arrival", "These keys select a message, for [`when`](faults.md#start-a-step-at-a-message) or for [a fault](faults.md#select-messages)."));
     private static final List<String> STEP_KEYS = List.of(
             "name",
             "at",
@@ -66,6 +66,10 @@ class ScenarioReferenceTest {
     private static final List<String> SECTIONS = Stream.concat(
                     MAPPINGS.stream().map(Section::name), Stream.of("step", "expectation"))
             .toList();
+
+    /** The consistency levels that all requests accept. The page lists them once, as the type {@code level}. */
+    private static final String LEVELS =
+            "`ONE`, `TWO`, `THREE`, `QUORUM`, `ALL`, `LOCAL_QUORUM`, `EACH_QUORUM`, `LOCAL_ONE`";
 
     private final StringBuilder page = new StringBuilder("""
         # Scenario keys
@@ -90,7 +94,7 @@ class ScenarioReferenceTest {
             ## expectation
 
             An entry of `expect` adds to the [checks of every run](checks.md): `{ operation: bootstrap n7, outcome: completed, within: 1h }` or `{ p99: 50ms, during: bootstrap n7 }`.""", keys(types.at("/expectation/oneOf").valueStream().toList()));
-        page.append("## Value types\n\n");
+        page.append("## Value types\n\n- level: A consistency level: " + LEVELS + ".\n");
         types.properties().stream()
                 .filter(type -> !SECTIONS.contains(type.getKey()))
                 .forEach(type ->
@@ -109,7 +113,11 @@ class ScenarioReferenceTest {
                         .toList());
 
         var steps = keysOfSteps(forms);
-        var shared = sharedKeys(steps.values().stream().flatMap(List::stream).toList());
+        var selectors = keys(List.of(types.get("arrival")));
+        var shared = sharedKeys(steps.values().stream()
+                .flatMap(List::stream)
+                .filter(key -> !isDescribedIn(selectors, key))
+                .toList());
         list("### Shared keys\n\nThe steps below name the keys of this list that they accept.", shared);
 
         var settings = keys(List.of(types.get("model")));
@@ -118,7 +126,7 @@ class ScenarioReferenceTest {
             page.append("### " + heading + "\n\n");
             steps.forEach((step, keys) -> {
                 if (step.heading().equals(heading)) {
-                    step(step, keys, shared, settings);
+                    step(step, keys, shared, settings, selectors);
                 }
             });
         }
@@ -127,13 +135,15 @@ class ScenarioReferenceTest {
     }
 
     /** Describes the keys that only this step has, and names those that are described elsewhere. */
-    private void step(Step step, List<Key> keys, List<Key> shared, List<Key> settings) {
+    private void step(Step step, List<Key> keys, List<Key> shared, List<Key> settings, List<Key> selectors) {
         var ofShared = keys.stream().filter(key -> isDescribedIn(shared, key)).toList();
         var ofModel = keys.stream().filter(key -> isDescribedIn(settings, key)).toList();
+        var ofArrival = keys.stream().filter(key -> isDescribedIn(selectors, key)).toList();
         var own = new ArrayList<>(keys);
         own.removeAll(ofShared);
         own.removeAll(ofModel);
-        list(step.description() + names("Keys", ofShared) + names("Keys of [`model`](#model)", ofModel), own);
+        own.removeAll(ofArrival);
+        list(step.description() + names("Keys", ofShared) + names("Keys of [`model`](#model)", ofModel) + names("Keys of [`arrival`](#arrival)", ofArrival), own);
     }
 
     /** The description of a setting in {@code model} continues with its default. */
@@ -185,7 +195,10 @@ class ScenarioReferenceTest {
                     .collect(groupingBy(Key::description, LinkedHashMap::new, toList()));
             var uses = Collections.max(meanings.values(), Comparator.comparingInt(List::size));
             if (uses.size() > 1) {
-                var type = uses.stream().map(Key::type).distinct().collect(joining(" or "));
+                var types = uses.stream().map(Key::type).distinct().toList();
+                var type = types.stream()
+                        .filter(narrow -> types.stream().noneMatch(wide -> !wide.equals(narrow) && wide.contains(narrow)))
+                        .collect(joining(" or "));
                 shared.add(new Key(name, type, false, uses.get(0).description()));
             }
         }
@@ -246,7 +259,8 @@ class ScenarioReferenceTest {
                     .valueStream()
                     .map(value -> "`" + value.asText() + "`")
                     .distinct()
-                    .collect(joining(", "));
+                    .collect(joining(", "))
+                    .replace(LEVELS, "level");
         }
         if (schema.has("const")) {
             return schema.get("const").isBoolean()
