@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("agent")
 @Tag("full")
 class PrometheusExporterTest {
-    private static final Pattern ROW = Pattern.compile("\\| `([a-z_]+)` \\| (\\w+) \\|.*");
+    private static final Pattern ROW = Pattern.compile("\\| `([a-z_]+)` \\| (A histogram)?.*");
 
     @Test
     void metricsMatchTheHostsActivity() throws IOException {
@@ -143,14 +143,16 @@ class PrometheusExporterTest {
                 .toList();
     }
 
-    /** Returns the metric names and types from the table in docs/reference/metrics.md. */
+    /** Returns the metrics of docs/reference/metrics.md, with the types that its introduction gives them. */
     private static Map<String, String> documented() throws IOException {
         var types = new TreeMap<String, String>();
         var guide = Path.of(System.getProperty("ringsim.root"), "docs/reference/metrics.md");
         for (var line : Files.readAllLines(guide)) {
             var row = ROW.matcher(line);
             if (row.matches()) {
-                types.put(row.group(1), row.group(2));
+                var name = row.group(1);
+                var type = name.endsWith("_total") ? "counter" : "gauge";
+                types.put(name, row.group(2) == null ? type : "histogram");
             }
         }
         return types;

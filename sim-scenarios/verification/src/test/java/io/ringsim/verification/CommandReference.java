@@ -36,7 +36,7 @@ final class CommandReference {
     private static final String RUN = "A run folder, such as out/latest.";
     private static final String USES = "sim-scenarios/verification/src/test/resources/command-uses.properties";
 
-    /** Options that one class declares for several commands. */
+    /** Options that one class declares for several commands. Without a label, commands do not link to them. */
     private record Group(String title, String declaredBy, String label) {
         String link() {
             return "[" + label + "](#" + title.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
@@ -50,8 +50,8 @@ final class CommandReference {
             new Group("Progress display", "ProgressOption", "`--progress`"),
             new Group("Ring input", "RingOptions", "ring input"),
             new Group("Plan options", "PlanOptions", "plan options"),
-            new Group("Ring to change", "ForRing", "`--ring`"),
-            new Group("Target node", "PlanFormCommand", "`--node`"),
+            new Group("Ring to change", "ForRing", ""),
+            new Group("Target node", "PlanFormCommand", ""),
             new Group("Names of new nodes", "NewNodeNames", "names"),
             new Group("Placement of new nodes", "NewNodeOptions", "placement"),
             new Group("Partition keys", "KeyOptions", "keys"),
@@ -81,7 +81,7 @@ final class CommandReference {
 
             <!-- Generated from the commands' help and command-uses.properties by ReferencePagesTest. -->
 
-            Use this page to choose a command and to look up its options. `./ringsim COMMAND --help` has examples. `RUN` is a run folder, such as `out/latest`.
+            `./ringsim COMMAND --help` has examples. `RUN` is a run folder, such as `out/latest`.
             All commands accept the [global options](#global-options), and use the same [exit codes](exit-codes.md). A subcommand also accepts the shared options of its command.
             """);
         uses.load(new StringReader(Repository.read(USES)));
@@ -117,7 +117,7 @@ final class CommandReference {
                 .toList();
         assertThat(groups).as("the shared options of " + name).containsAll(inherited);
         var links = groups.stream()
-                .filter(group -> !inherited.contains(group))
+                .filter(group -> !inherited.contains(group) && !group.label().isEmpty())
                 .map(Group::link)
                 .collect(joining(", "));
 
@@ -172,8 +172,8 @@ final class CommandReference {
             }
         }
         var sentences = new StringBuilder();
-        namesByCommand.forEach((other, names) -> sentences.append(
-                " As for [`" + other.substring("ringsim ".length()) + "`](#" + other.replace(' ', '-') + "): " + names + "."));
+        namesByCommand.forEach((other, names) -> sentences.append(" As for [`" + other.substring("ringsim ".length())
+                + "`](#" + other.replace(' ', '-') + "): " + names + "."));
         return sentences.toString();
     }
 
@@ -187,7 +187,7 @@ final class CommandReference {
 
     /** Returns the notes of the help, without its examples. */
     private static String notes(CommandSpec spec) {
-        return String.join("\n", spec.usageMessage().footer()).split("\n+Examples?:\n", 2)[0];
+        return String.join("\n", spec.usageMessage().footer()).split("\n+(Examples?:\n|The examples )", 2)[0];
     }
 
     private static String section(Group group, Map<String, OptionSpec> options) {

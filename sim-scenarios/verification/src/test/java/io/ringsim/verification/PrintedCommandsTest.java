@@ -131,7 +131,6 @@ class PrintedCommandsTest {
                         "docs/guides/run-a-suite.md",
                         "docs/reference/faults.md",
                         "docs/reference/timeline.md",
-                        "docs/reference/checks.md",
                         "docs/reference/run-metrics.md",
                         "docs/guides/run-an-experiment.md",
                         "docs/guides/test-an-application.md",

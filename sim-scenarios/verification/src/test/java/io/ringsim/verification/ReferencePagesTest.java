@@ -66,8 +66,8 @@ class ReferencePagesTest {
 
             <!-- Generated from Assertion by ReferencePagesTest. -->
 
-            Look up an assertion here when a run or a host reports its name. An assertion is a rule of a protocol, which is evaluated at the event where it could break. Its sentence is quoted from the linked design page, which gives the reason.
-            A failure is a bug in RingSim: it [ends a simulated run](checks.md#protocol-assertions), and a host fails the request or operation, logs the failure and [counts it](metrics.md).
+            An assertion is a rule of a protocol, which is evaluated at the event where it could break. Its sentence is quoted from the linked design page, which gives the reason.
+            A failure is a bug in RingSim. It ends a simulated run, and [`explain`](../guides/find-a-bug.md#explain-a-failed-data-check) shows the events before it. A host fails the request or operation, logs the failure and [counts it](metrics.md).
             """);
         var pages =
                 Stream.of(Assertion.values()).map(Assertion::page).distinct().toList();

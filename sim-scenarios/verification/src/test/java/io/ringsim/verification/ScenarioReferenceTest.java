@@ -46,9 +46,11 @@ class ScenarioReferenceTest {
             new Section("model", "The `cassandra.yaml` and the hardware of your cluster."),
             new Section(
                     "workload",
-                    "Add a workload to see what clients would notice. They measure latencies and errors, and"
+                    "Clients that measure latencies and errors, and"
                             + " [check every response](checks.md#what-clients-check)."),
-            new Section("arrival", "These keys select a message, for [`when`](faults.md#start-a-step-at-a-message) or for [a fault](faults.md#select-messages)."));
+            new Section(
+                    "arrival",
+                    "These keys select a message, for [`when`](faults.md#start-a-step-at-a-message) or for [a fault](faults.md#select-messages)."));
     private static final List<String> STEP_KEYS = List.of(
             "name",
             "at",
@@ -67,6 +69,9 @@ class ScenarioReferenceTest {
                     MAPPINGS.stream().map(Section::name), Stream.of("step", "expectation"))
             .toList();
 
+    /** A longer list of values is left to the description. Only {@code drawn} has one, with the keys of {@code model}. */
+    private static final int LISTED_VALUES_MAX = 40;
+
     /** The consistency levels that all requests accept. The page lists them once, as the type {@code level}. */
     private static final String LEVELS =
             "`ONE`, `TWO`, `THREE`, `QUORUM`, `ALL`, `LOCAL_QUORUM`, `EACH_QUORUM`, `LOCAL_ONE`";
@@ -76,7 +81,7 @@ class ScenarioReferenceTest {
 
         <!-- Generated from the JSON Schema by ScenarioReferenceTest. Edit descriptions.properties or SettingTable instead. -->
 
-        Look up a key here while you [write a scenario](../guides/write-a-scenario.md). Each has its [type](#value-types) in parentheses. An unknown key is an error, and `./ringsim validate --schema` prints the JSON Schema for your editor.
+        Each key of [a scenario](../guides/write-a-scenario.md) has its [type](#value-types) in parentheses. An unknown key is an error, and `./ringsim validate --schema` prints the JSON Schema for your editor.
 
         """);
 
@@ -138,12 +143,18 @@ class ScenarioReferenceTest {
     private void step(Step step, List<Key> keys, List<Key> shared, List<Key> settings, List<Key> selectors) {
         var ofShared = keys.stream().filter(key -> isDescribedIn(shared, key)).toList();
         var ofModel = keys.stream().filter(key -> isDescribedIn(settings, key)).toList();
-        var ofArrival = keys.stream().filter(key -> isDescribedIn(selectors, key)).toList();
+        var ofArrival =
+                keys.stream().filter(key -> isDescribedIn(selectors, key)).toList();
         var own = new ArrayList<>(keys);
         own.removeAll(ofShared);
         own.removeAll(ofModel);
         own.removeAll(ofArrival);
-        list(step.description() + names("Keys", ofShared) + names("Keys of [`model`](#model)", ofModel) + names("Keys of [`arrival`](#arrival)", ofArrival), own);
+        list(
+                step.description()
+                        + names("Keys", ofShared)
+                        + names("Keys of [`model`](#model)", ofModel)
+                        + names("Keys of [`arrival`](#arrival)", ofArrival),
+                own);
     }
 
     /** The description of a setting in {@code model} continues with its default. */
@@ -197,7 +208,8 @@ class ScenarioReferenceTest {
             if (uses.size() > 1) {
                 var types = uses.stream().map(Key::type).distinct().toList();
                 var type = types.stream()
-                        .filter(narrow -> types.stream().noneMatch(wide -> !wide.equals(narrow) && wide.contains(narrow)))
+                        .filter(narrow ->
+                                types.stream().noneMatch(wide -> !wide.equals(narrow) && wide.contains(narrow)))
                         .collect(joining(" or "));
                 shared.add(new Key(name, type, false, uses.get(0).description()));
             }
@@ -253,6 +265,9 @@ class ScenarioReferenceTest {
         if (schema.has("$ref")) {
             var name = schema.get("$ref").asText().replace("#/$defs/", "");
             return SECTIONS.contains(name) ? "[" + name + "](#" + name + ")" : name + range(schema);
+        }
+        if (schema.path("enum").size() > LISTED_VALUES_MAX) {
+            return "word";
         }
         if (schema.has("enum")) {
             return schema.get("enum")

@@ -33,7 +33,7 @@ public final class AdminParameterOptions {
                     "For add-rule: timeout, timeout-after-applying, unavailable, overloaded or delay."),
             new Parameter(
                     "statements",
-                    "SELECTOR",
+                    "FILTER",
                     "For add-rule and requests: an operation, a table or both, such as 'INSERT INTO shop.orders'."),
             new Parameter("times", "N", "For add-rule: the number of requests to affect (default: all)."));
 
@@ -52,7 +52,7 @@ public final class AdminParameterOptions {
             spec.addOption(OptionSpec.builder(optionName(throttle.name()))
                     .type(String.class)
                     .paramLabel("RATE")
-                    .description("For set: the new value of this throttle, such as 50MiB/s.")
+                    .description("For set: the new limit, such as 50MiB/s.")
                     .build());
         }
         for (var form : RequestForms.ALL) {

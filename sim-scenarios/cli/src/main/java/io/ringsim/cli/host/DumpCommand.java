@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         description = "Prints SSTables as JSON, like sstabledump, or verifies them.",
         footer = {
             "",
-            "PATH is a Data.db file, or a directory to read all of its SSTables. A node writes SSTables when it flushes:"
+            "A node writes SSTables when it flushes:"
                     + " stop ringsim up --directory with Ctrl-C, or use ringsim admin flush on a host.",
             "",
             "The column types come from the schema in the node's directory. Without it, keys and values are printed as hex."

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "",
             "The host runs until it is stopped (SIGTERM, Ctrl-C or ringsim admin stop). It then drains its nodes, leaves the"
                     + " cluster, and exits with code 0. If it must rejoin the cluster, it restarts"
-                    + " automatically. --check prints all configuration keys with their effective values.",
+                    + " automatically.",
             "",
             "With a Cassandra 0.6 storage-conf.xml, the host runs one node that is named after its ListenAddress. Settings"
                     + " that have no effect are reported with the reason.",

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         description = "Shows the natural and pending replicas of partition keys.",
         footer = {
             "",
-            "FILE is the output of nodetool ring or nodetool describering, or a scenario. The output of describering includes"
+            "The output of describering includes"
                     + " the replicas of its keyspace; the output of nodetool ring needs --replication unless Owns shows it.",
             "",
             "Examples:",
