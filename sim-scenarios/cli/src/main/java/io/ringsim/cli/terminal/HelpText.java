@@ -17,7 +17,10 @@ public final class HelpText {
     private static final int UNLIMITED_WIDTH = 10_000;
 
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: (?:[a-z]+ )+");
-    private static final Pattern TABLE_ROW = Pattern.compile(" +\\S+(?: \\S+)* {2,}");
+
+    /** The first column of a table. Only one space follows an option that fills its column. */
+    private static final Pattern TABLE_ROW = Pattern.compile(" +\\S+(?: \\S+)* {2,}|(?: {2}-\\w, | {6})--\\S+ ");
+
     private static final Pattern EXAMPLE = Pattern.compile("  \\w.*");
 
     private static final int INDENT = 2;

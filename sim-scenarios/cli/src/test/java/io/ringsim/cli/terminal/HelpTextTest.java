@@ -7,11 +7,14 @@ import io.ringsim.runtime.TestTier;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 class HelpTextTest {
     private static final int WIDEST = 120;
@@ -72,6 +75,32 @@ class HelpTextTest {
                             .hasSizeGreaterThan(Math.min(WIDEST, columns));
                 }
             }
+        }
+    }
+
+    @Test
+    void aDescriptionStaysInItsColumnWhateverTheLengthOfItsOption() {
+        for (int length = 1; length <= 40; length++) {
+            var command = CommandSpec.create()
+                    .name("ringsim")
+                    .addOption(OptionSpec.builder("--o")
+                            .paramLabel("X".repeat(length))
+                            .type(String.class)
+                            .description("word ".repeat(30))
+                            .build())
+                    .addOption(OptionSpec.builder("--twenty-characters2").build());
+            var line = new CommandLine(command);
+            HelpText.wrapAt(80, line);
+
+            var columns = help(line)
+                    .lines()
+                    .filter(text -> text.contains("word"))
+                    .map(text -> text.indexOf("word"))
+                    .toList();
+
+            assertThat(columns.subList(1, columns.size()))
+                    .as("with a label of %d characters", length)
+                    .containsOnly(columns.getFirst() + 2);
         }
     }
 
