@@ -6,6 +6,7 @@ import io.ringsim.file.MessageTrial;
 import io.ringsim.file.Variant;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
+import io.ringsim.report.HtmlParts;
 import io.ringsim.report.Markup.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -153,8 +154,6 @@ public record MessageTable(String title, List<ScenarioResult> trials) {
         return element("div")
                 .add(element("h3").text(headingOf(trial) + ": " + wordOf(trial) + " " + costOf(trial)))
                 .add(reasons.stream().map(element("p")::text).toList())
-                .add(
-                        element("p").add(element("code", "command").text(command)),
-                        element("p").add(toReport));
+                .add(element("p").add(HtmlParts.command(command)), element("p").add(toReport));
     }
 }

@@ -176,11 +176,14 @@ public final class ResultTable {
         return rows.size() == 1 || Collections.max(means(metric)) > NOTABLE_RATIO * Collections.min(means(metric));
     }
 
-    /** Returns the patterns of {@code --metric} and {@code --tolerance} for which no run has a value. */
-    public List<String> unmatchedPatterns() {
+    /** Returns a warning for each pattern of {@code --metric} and {@code --tolerance} for which no run has a value. */
+    public List<String> unmatchedPatternWarnings() {
         var patterns = new ArrayList<>(selection.patterns());
         baseline.ifPresent(earlier -> patterns.addAll(earlier.tolerances.patterns()));
-        return new MetricSelection(patterns).unmatchedPatterns(metrics);
+        return new MetricSelection(patterns)
+                .unmatchedPatterns(metrics).stream()
+                        .map(pattern -> "warning: no run has a value for " + pattern)
+                        .toList();
     }
 
     /** Returns whether there is only one scenario without varied keys. Its table has a row for each metric. */

@@ -7,6 +7,7 @@ import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.metric.Metric;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.HtmlPage;
+import io.ringsim.report.HtmlParts;
 import io.ringsim.report.HtmlTable;
 import io.ringsim.report.Json;
 import io.ringsim.report.Markup;
@@ -82,15 +83,14 @@ public final class ResultsPage {
         var body = new ArrayList<Element>();
         body.add(header(title));
         suite.findings().forEach(finding -> body.add(article(finding)));
-        var messageTables = table.messageTables();
-        messageTables.forEach(messages -> body.addAll(section(messages)));
+        table.messageTables().forEach(messages -> body.addAll(section(messages)));
         body.add(element("h2").text("Results"));
         body.add(resultsTable());
         body.add(element("p", "note").text(String.join(" ", table.legend())));
         String css = StyleSheet.read("ring.css") + StyleSheet.read("report.css") + StyleSheet.read(RESOURCE + ".css");
         if (table.isPlain() && table.rows.get(0).runs() == 1) {
             body.add(runDetails(table.rows.get(0)));
-            return messageTables.isEmpty() ? HtmlPage.of(title, css, body) : HtmlPage.withCharts(title, css, body, "");
+            return HtmlPage.of(title, css, body);
         }
         body.add(element("h2").text("Plots"));
         body.add(element("section", suite.isSuite() ? "suite" : "experiment").with("id", "plots"));
@@ -130,25 +130,29 @@ public final class ResultsPage {
                                             ? describeOutcomes(first)
                                             : suite.sweepTotals()));
         }
-        return header.add(element("ul")
-                .add(Stream.concat(table.boundaries().stream(), suite.notes().stream())
-                        .map(element("li")::text)
-                        .toList()));
+        var notes = Stream.of(table.boundaries(), suite.notes(), table.unmatchedPatternWarnings())
+                .flatMap(List::stream)
+                .map(element("li")::text);
+        return header.add(
+                element("ul").add(notes.toList()),
+                element("p").text(suite.caveat().orElse("")));
     }
 
     private Element article(SuiteResult.Finding finding) {
-        var reportUri = finding.failure()
-                .flatMap(
-                        failure -> reportUri(finding.scenario(), failure.seeds().get(0)));
-        var commands = finding.failure().map(ScenarioResult.Failure::commands).orElse(List.of());
+        var failure = finding.failure();
+        var reportUri = failure.flatMap(
+                first -> reportUri(finding.scenario(), first.seeds().get(0)));
+        var paragraphs = new ArrayList<Element>();
+        paragraphs.add(element("p").text(finding.text()));
+        finding.advice().forEach(advice -> paragraphs.add(element("p").text(advice)));
+        for (String command : failure.map(ScenarioResult.Failure::commands).orElse(List.of())) {
+            paragraphs.add(element("p").add(HtmlParts.command(command)));
+        }
+        failure.flatMap(ScenarioResult.Failure::otherSeeds)
+                .ifPresent(seeds -> paragraphs.add(element("p").text(seeds)));
         return element("article")
-                .add(
-                        element("h3").add(link(reportUri, finding.heading())),
-                        element("p").text(finding.text()))
-                .add(commands.stream()
-                        .map(command ->
-                                element("p").add(element("code", "command").text(command)))
-                        .toList());
+                .add(element("h3").add(link(reportUri, finding.heading())))
+                .add(paragraphs);
     }
 
     private Element resultsTable() {
@@ -185,7 +189,7 @@ public final class ResultsPage {
         if (row.reports().size() < finished) {
             details = details.add(element("p")
                     .text("To write the report of a seed without a link, run ")
-                    .add(element("code").text(row.command() + " --seed N")));
+                    .add(HtmlParts.command(row.command() + " --seed N")));
         }
         details = details.add(runTable(row));
         return table.isPlain() || !hasPassed(row) ? details.with("open", "open") : details;

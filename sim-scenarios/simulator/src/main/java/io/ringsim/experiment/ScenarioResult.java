@@ -89,6 +89,7 @@ public record ScenarioResult(
     private static final int STORED_RUNS = 2_000;
 
     private static final int MIN_STORED_SEEDS = 10;
+    private static final int OTHER_SEEDS_SHOWN = 12;
 
     /** The outcomes, worst first. Only the comparison with a baseline gives {@link #REGRESSED}. */
     public enum Status {
@@ -121,6 +122,14 @@ public record ScenarioResult(
         /** Returns the commands that repeat and explain the first seed. */
         public List<String> commands() {
             return Stream.concat(Stream.of(replay), explain.stream()).toList();
+        }
+
+        /** Lists the seeds after the first, so that a fix can be tested on them without another sweep. */
+        public Optional<String> otherSeeds() {
+            var shown = seeds.stream().skip(1).limit(OTHER_SEEDS_SHOWN).map(String::valueOf);
+            String more = seeds.size() - 1 > OTHER_SEEDS_SHOWN ? ", ..." : "";
+            return Optional.of(shown.collect(Collectors.joining(", ", "also: ", more)))
+                    .filter(any -> seeds.size() > 1);
         }
     }
 

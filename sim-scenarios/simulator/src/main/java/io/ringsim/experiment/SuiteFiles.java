@@ -99,6 +99,7 @@ public final class SuiteFiles {
         var text = new StringBuilder("## " + suite.totals() + "\n\n");
         table.boundaries().forEach(boundary -> text.append(escapeMarkdown(boundary) + "\n\n"));
         suite.notes().forEach(note -> text.append(escapeMarkdown(note) + "\n\n"));
+        suite.caveat().ifPresent(caveat -> text.append(escapeMarkdown(caveat) + "\n\n"));
         for (var finding : suite.findings()) {
             // The command names the scenario file, because the reader of a CI job summary does not have the lock file.
             String replay = finding.failure()
@@ -107,6 +108,7 @@ public final class SuiteFiles {
                     .orElse("");
             text.append(
                     "### " + escapeMarkdown(finding.heading()) + "\n\n" + (finding.text() + replay).indent(4) + "\n");
+            finding.advice().forEach(advice -> text.append(escapeMarkdown(advice) + "\n\n"));
         }
         return text.append(markdownTable(table)).toString();
     }

@@ -6,6 +6,7 @@ import io.ringsim.file.Variant;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Metric;
+import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.Json;
 import io.ringsim.report.RunJson;
 import io.ringsim.verdict.Warning;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The results of all scenarios of one command. This is the content of {@code results.json}. */
 public record SuiteResult(
@@ -35,7 +37,13 @@ public record SuiteResult(
 
     /** A failure or the regressions of a scenario, in the words that the terminal, the summary and the page share. */
     public record Finding(
-            ScenarioResult scenario, String heading, String text, Optional<ScenarioResult.Failure> failure) {}
+            ScenarioResult scenario, String heading, String text, Optional<ScenarioResult.Failure> failure) {
+        /** Returns the sentences that say how to overcome the failure. */
+        public List<String> advice() {
+            return failure.flatMap(ScenarioResult.Failure::remedy).map(remedy -> "Remedy: " + remedy).stream()
+                    .toList();
+        }
+    }
 
     public static SuiteResult of(
             List<ScenarioResult> scenarios, List<Warning> warnings, boolean interrupted, Optional<Baseline> baseline) {
@@ -111,6 +119,18 @@ public record SuiteResult(
             }
         }
         return findings;
+    }
+
+    /** Returns a note if the results rely on parts of the model that were not validated against a real cluster. */
+    public Optional<String> caveat() {
+        // The setting is one profile, or a list in brackets.
+        var profiles = scenarios.stream()
+                .map(scenario -> scenario.settings().getOrDefault("profile", ""))
+                .flatMap(setting -> Stream.of(setting.split("[^\\w.]+", -1)))
+                .toList();
+        boolean hasLatencies =
+                metrics().stream().anyMatch(metric -> metric.name().equals("clients.p99"));
+        return CalibrationCaveat.of(profiles, hasLatencies);
     }
 
     /** Returns the warnings, the scenarios that did not finish, and the differences from the baseline. */

@@ -424,19 +424,22 @@ public final class Runbook {
         boolean hasAutoBootstrapKey = ring.config()
                 .filter(yaml -> yaml.topology().keys().contains("auto_bootstrap"))
                 .isPresent();
-        if (isStreaming && hasAutoBootstrapKey) {
-            lines.add("auto_bootstrap: true");
+        if (!isStreaming || hasAutoBootstrapKey) {
+            lines.add("auto_bootstrap: " + isStreaming);
         }
+
+        var jvmOptions = new ArrayList<String>();
         if (request instanceof Replace replace) {
-            lines.addAll(List.of(
-                    "# cassandra-env.sh", jvmOption("-Dcassandra.replace_address_first_boot=" + replace.replaced())));
+            jvmOptions.add(jvmOption("-Dcassandra.replace_address_first_boot=" + replace.replaced()));
         } else {
             lines.add(tokenSetting(plan));
         }
-        if (!isStreaming) {
-            lines.add("auto_bootstrap: false");
-        } else if (!hasConsistentRangeMovement()) {
-            lines.addAll(List.of("# cassandra-env.sh", jvmOption("-Dcassandra.consistent.rangemovement=false")));
+        if (isStreaming && !hasConsistentRangeMovement()) {
+            jvmOptions.add(jvmOption("-Dcassandra.consistent.rangemovement=false"));
+        }
+        if (!jvmOptions.isEmpty()) {
+            lines.add("# cassandra-env.sh");
+            lines.addAll(jvmOptions);
         }
         lines.add("sudo systemctl start cassandra    # with an empty data directory");
         return Collections.unmodifiableList(lines);

@@ -35,6 +35,11 @@ public final class Answer {
         static Line warning(String label, String text) {
             return new Line(label, text, /* isWarning= */ true);
         }
+
+        /** Returns the text, marked as a warning if it is one. */
+        public String markedText() {
+            return (isWarning ? "Warning: " : "") + text;
+        }
     }
 
     /**

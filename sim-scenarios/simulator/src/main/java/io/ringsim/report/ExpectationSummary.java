@@ -18,7 +18,7 @@ public final class ExpectationSummary {
 
     /**
      * Returns the entries of the overview. An expectation that many nodes have met, as with {@code node: all}, becomes
-     * a single entry.
+     * a single entry. The failed invariants that the run's headline does not name follow the expectations.
      */
     public static List<ExpectationRun> of(RunResult run) {
         var byClaim = Groups.groupBy(
@@ -35,6 +35,14 @@ public final class ExpectationSummary {
                 entries.add(ExpectationRun.of(name, /* passed= */ true, /* detail= */ ""));
             } else {
                 group.forEach(expectation -> entries.add(withDisplayText(expectation, run)));
+            }
+        }
+        for (var check : run.invariants()) {
+            if (check.failsRun() && !run.failedCheck().equals(Optional.of(check))) {
+                entries.add(ExpectationRun.of(
+                        check.name(),
+                        /* passed= */ false,
+                        check.findings().get(0).headline()));
             }
         }
         return entries;

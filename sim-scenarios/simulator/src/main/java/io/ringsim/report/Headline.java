@@ -3,11 +3,10 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.explain.Offender;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.Warning;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,9 +49,13 @@ final class Headline {
                         && CheckText.expectedViolations(run).isEmpty());
     }
 
-    /** Returns the sessions that failed or retried a file, and the commands that repeat and explain the run. */
+    /** Returns the remedies, the sessions that failed or retried a file, and the commands that repeat and explain the run. */
     private static Element nextSteps(StoredRun stored) {
-        var list = element("dl", "answer");
+        // The remedy of a simulation changes its scenario, which the user of a plan has not written.
+        var list = answerList(
+                stored.plan().isPresent()
+                        ? List.of()
+                        : Advice.of(stored.result()).remedies());
         var troubled = PlayedSessions.troubled(stored);
         var successors = StreamTable.successors(stored.result());
         boolean hasPassed = stored.result().outcome() == RunResult.Verdict.PASSED;
@@ -78,9 +81,9 @@ final class Headline {
             return list;
         }
         list = list.add(command("Replay", stored.replayCommand()));
-        boolean hasAssertionFailed =
-                stored.result().failure().filter(Violation::isOfAssertion).isPresent();
-        return hasAssertionFailed ? list.add(command("Explain", StoredRun.explainCommand(stored.folder()))) : list;
+        return Offender.hasExplanation(stored.result())
+                ? list.add(command("Explain", StoredRun.explainCommand(stored.folder())))
+                : list;
     }
 
     /** Returns the panels with which the report of a plan opens: its verdict, its runbook, and its simulation. */
@@ -102,8 +105,8 @@ final class Headline {
                 header.add(change, sectionList(plan, List.of(plan.reasonSection())), nextSteps(stored))
                         .add(sectionList(plan, plan.alerts()))
                         .add(table)
-                        .add(sectionList(plan, plan.details())),
-                HtmlParts.section("runbook", plan.runbookTitle(), List.of(runbook(plan))),
+                        .add(sectionList(plan, plan.details(stored.result()))),
+                HtmlParts.section("runbook", plan.runbookTitle(), RunbookSection.of(plan)),
                 withOverview(HtmlParts.section("simulation", "Simulation", List.of(scope)), stored, element("div")));
     }
 
@@ -114,29 +117,28 @@ final class Headline {
             if (!lines.isEmpty()) {
                 String style = lines.equals(plan.reasons()) || lines.equals(plan.risks()) ? "reason" : "";
                 items.add(element("dt").text(section.title()));
-                lines.forEach(line -> items.add(element("dd", style).text(line)));
+                lines.forEach(line -> items.add(withCommand(element("dd", style), line)));
             }
         }
         return element("dl", "answer").add(items);
     }
 
-    private static Element runbook(PlanSummary plan) {
-        var steps = plan.runbook().stream()
-                .map(step -> element("li")
-                        .text(step.heading())
-                        .add(element("pre").text(String.join("\n", step.commands())))
-                        .text("Wait until " + step.waitFor() + "."))
-                .toList();
-        return steps.isEmpty()
-                ? HtmlParts.paragraph("This plan has no runbook.")
-                : element("ol").add(steps);
+    /** Adds a line of a plan to an element, so that a command at the end of the line can be copied. */
+    private static Element withCommand(Element parent, String line) {
+        int start = PlanSummary.startOfCommand(line);
+        return start < 0
+                ? parent.text(line)
+                : parent.text(line.substring(0, start)).add(HtmlParts.command(line.substring(start)));
     }
 
     private static Element withOverview(Element panel, StoredRun stored, Element nextSteps) {
         var run = stored.result();
+        var lines = new ArrayList<>(Answer.headerLinesOf(run));
+        lines.addAll(Advice.ofValidation(run));
+        lines.addAll(Advice.of(run).caveats());
         return panel.add(keyFacts(stored), nextSteps)
                 .add(element("div", "glance").add(overviewTables(run)))
-                .add(answerList(Answer.headerLinesOf(run), OtherWarnings.of(run)));
+                .add(answerList(lines));
     }
 
     private static Element verdictPanel(String cssClass, String sign, String title) {
@@ -160,6 +162,9 @@ final class Headline {
                 .sum();
         var facts = element("dl", "num")
                 .add(fact("Seed", element("dd").text(run.seed())))
+                .add(run.profile().stream()
+                        .map(name -> fact("Profile", element("dd").text(name)))
+                        .toList())
                 .add(fact("Virtual time", element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
                 .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(streamedBytes))));
         // The data moved is what has arrived. A sender also counts what was in flight when its session broke.
@@ -178,7 +183,7 @@ final class Headline {
                 .text("Value", RunResult.ExpectationRun::detail);
         var phases = PhaseTable.of(run);
         var tables = new ArrayList<Element>();
-        if (!run.expectations().isEmpty()) {
+        if (!expectations.rows().isEmpty()) {
             tables.add(HtmlTable.of("Expectations", expectations));
         }
         if (!phases.rows().isEmpty()) {
@@ -187,16 +192,12 @@ final class Headline {
         return tables;
     }
 
-    /** Returns the lines of an {@link Answer} and further warnings as a description list. */
-    static Element answerList(List<Answer.Line> lines, List<Warning> warnings) {
+    /** Returns the lines of an {@link Answer} or of {@link Advice} as a description list. */
+    static Element answerList(List<Answer.Line> lines) {
         var list = element("dl", "answer");
         for (var line : lines) {
-            var text = element("dd", line.isWarning() ? "warning" : "")
-                    .text((line.isWarning() ? "Warning: " : "") + line.text());
+            var text = element("dd", line.isWarning() ? "warning" : "").text(line.markedText());
             list = list.add(element("dt").text(line.label()), text);
-        }
-        for (var warning : warnings) {
-            list = list.add(element("dt").text("Risk"), element("dd", "warning").text(warning.toString()));
         }
         return list;
     }
@@ -221,21 +222,17 @@ final class Headline {
     /** Returns the details needed to compare the run with another run. */
     static Element runDetails(StoredRun stored) {
         var run = stored.result();
-        var facts = element("div")
+        return element("div")
                 .add(element("dl", "num")
                         .add(fact("Events", element("dd").text(Amounts.count(run.events()))))
                         .add(fact("Wall time", element("dd").text(Amounts.duration(run.wallTime()))))
                         .add(fact(
                                 "Trace hash",
                                 element("dd").text(run.traceHash().isEmpty() ? "none" : run.traceHash()))));
-        return facts.add(
-                CalibrationCaveat.of(run).stream().map(HtmlParts::paragraph).toList());
     }
 
     private static List<Element> command(String label, String command) {
-        return List.of(
-                element("dt").text(label),
-                element("dd").add(element("code", "command").text(command)));
+        return List.of(element("dt").text(label), element("dd").add(HtmlParts.command(command)));
     }
 
     private static Element fact(String name, Element value) {

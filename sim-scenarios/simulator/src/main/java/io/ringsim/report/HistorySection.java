@@ -48,7 +48,7 @@ public final class HistorySection {
                                 element("div", "events").add(table(caption, recentEvents))),
                 element("p", "replay")
                         .text("All " + Amounts.count(events.size(), "event") + " as text: ")
-                        .add(element("code").text(command + " --all")));
+                        .add(HtmlParts.command(command + " --all")));
     }
 
     /**

@@ -19,18 +19,19 @@ public final class HtmlPage {
     /** The initial buffer size, in characters: about the length of a small run's report, including the player. */
     private static final int USUAL_LENGTH = 1 << 17;
 
-    /** The charting library and the buttons that save a chart or copy a command, loaded once for all pages. */
+    private static final String COPY_SCRIPT = StyleSheet.read("copy.js");
+
+    /** The charting library and the button that saves a chart, loaded once for all pages. */
     private static final class Uplot {
-        static final String SCRIPT =
-                StyleSheet.read(UPLOT + ".iife.min.js") + StyleSheet.read("save-svg.js") + StyleSheet.read("copy.js");
+        static final String SCRIPT = StyleSheet.read(UPLOT + ".iife.min.js") + StyleSheet.read("save-svg.js");
         static final String CSS = StyleSheet.read(UPLOT + ".min.css");
     }
 
     private HtmlPage() {}
 
-    /** Returns a page that may not run scripts. */
+    /** Returns a page whose only script adds the Copy buttons. */
     public static String of(String title, String css, List<? extends Markup> body) {
-        return page(title, css, POLICY, body);
+        return scriptedPage(title, css, POLICY, body, List.of(COPY_SCRIPT));
     }
 
     /** Returns a page that ends with a script, which can use the charting library uPlot. */
@@ -45,15 +46,20 @@ public final class HtmlPage {
 
     private static String chartPage(
             String title, String css, String policy, List<? extends Markup> body, String script) {
+        return scriptedPage(title, Uplot.CSS + css, policy, body, List.of(Uplot.SCRIPT, COPY_SCRIPT, script));
+    }
+
+    private static String scriptedPage(
+            String title, String css, String policy, List<? extends Markup> body, List<String> scripts) {
         var bodyWithScripts = new ArrayList<Markup>(body);
         var hashes = new StringBuilder();
-        for (var code : List.of(Uplot.SCRIPT, script)) {
+        for (var code : scripts) {
             // The CDATA section keeps the page well-formed XML. A browser normalizes line ends before it hashes.
             var content = "/*<![CDATA[*/\n" + code.replace("\r\n", "\n") + "/*]]>*/";
             bodyWithScripts.add(element("script").add(new Markup.Verbatim(content)));
             hashes.append(" 'sha256-").append(sha256(content)).append('\'');
         }
-        return page(title, Uplot.CSS + css, policy + "; script-src" + hashes, bodyWithScripts);
+        return page(title, css, policy + "; script-src" + hashes, bodyWithScripts);
     }
 
     private static String sha256(String script) {

@@ -5,8 +5,8 @@ import static io.ringsim.report.Markup.element;
 import io.ringsim.report.Markup.Element;
 import java.util.List;
 
-/** HTML building blocks that all sections of the report share. */
-final class HtmlParts {
+/** HTML building blocks that the pages and their sections share. */
+public final class HtmlParts {
     private HtmlParts() {}
 
     /** Returns a panel with a heading. Links can refer to the section by its id. */
@@ -20,6 +20,11 @@ final class HtmlParts {
 
     static Element paragraph(String text) {
         return element("p").text(text);
+    }
+
+    /** Returns a command, or lines for a file, to which {@code copy.js} adds a Copy button. */
+    public static Element command(String text) {
+        return element("code", "command").text(text);
     }
 
     /** Returns a result with a tick or a cross in front, so that the result is not conveyed by colour alone. */

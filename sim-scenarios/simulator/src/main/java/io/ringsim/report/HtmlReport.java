@@ -128,9 +128,7 @@ final class HtmlReport {
         sections.add(collapsible("network", "Network", List.of(TrafficTable.of(run.network()))));
         sections.add(collapsible("events", "Events", events()));
         sections.add(collapsible(
-                "identity",
-                "Run details",
-                List.of(Headline.answerList(Answer.of(run), List.of()), Headline.runDetails(stored))));
+                "identity", "Run details", List.of(Headline.answerList(Answer.of(run)), Headline.runDetails(stored))));
         return sections;
     }
 

@@ -31,7 +31,7 @@ public final class JunitXml {
 
     private static Element testcase(RunResult run, PlanSummary plan) {
         var result = run.outcome() == RunResult.Verdict.PASSED ? element("system-out") : problem(run, plan.headline());
-        return testcase(run.scenario(), "seed " + run.seed(), run.wallTime()).add(result.text(plan.toText()));
+        return testcase(run.scenario(), "seed " + run.seed(), run.wallTime()).add(result.text(plan.toText(run)));
     }
 
     private static Element problem(RunResult run, String message) {

@@ -7,6 +7,9 @@ import io.ringsim.input.Problem;
 import io.ringsim.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,9 +22,9 @@ import java.util.stream.Stream;
  * @param verdict the verdict as the terminal prints it, such as {@code will fail}
  * @param reasons the failures, or else the doubts; empty if the change works
  * @param toDecide the missing inputs that would resolve the doubts
- * @param duration the low, likely and high duration, as one line; empty if the change fails
+ * @param duration the low, likely and high duration, and the share of entire SSTables; empty if the change fails
  * @param table the steps of a sequence, or the streams of a single operation, with their total; may be empty
- * @param effects the cleanup, the balance, the disk space and the availability
+ * @param effects the limiting setting, the cleanup, the balance, the disk space, the availability and the files read
  * @param replacesUtilization whether the simulated utilization is misleading, so that reports must omit it
  * @param runbook the instructions for the change or, if that fails, for its remedy; may be empty
  */
@@ -42,6 +45,10 @@ public record PlanSummary(
         List<String> unknowns,
         List<String> notes,
         List<Instruction> runbook) {
+    /** An indented command, or an input and then the command that prints it. */
+    private static final Pattern TRAILING_COMMAND =
+            Pattern.compile("(?: +|.*\\): )((?:nodetool|cqlsh|df|ls|sstablemetadata)\\b.*)");
+
     /** Some lines under a title. */
     public record Section(String title, List<String> lines) {}
 
@@ -60,6 +67,16 @@ public record PlanSummary(
             return "On " + nodes.stream().map(NodeId::value).collect(Collectors.joining(", "))
                     + (nodes.size() > 1 ? ", one at a time:" : ":");
         }
+
+        String ending() {
+            return "Wait until " + waitFor + ".";
+        }
+    }
+
+    /** Returns the index of the shell command with which the line of a section ends, or -1 if it has none. */
+    public static int startOfCommand(String line) {
+        var matcher = TRAILING_COMMAND.matcher(line);
+        return matcher.matches() ? matcher.start(1) : -1;
     }
 
     /** Returns the result of the simulation with the plan's verdict in place of its own. */
@@ -80,6 +97,21 @@ public record PlanSummary(
         return isOfRemedy ? "Runbook, with the correction that avoids the failure" : "Runbook";
     }
 
+    /** Returns the instructions as text. {@code wrap} breaks a line, and starts the further lines with an indent. */
+    public String runbookText(BinaryOperator<String> wrap) {
+        var lines = new StringJoiner("\n", "", "\n");
+        int number = 0;
+        for (var instruction : runbook) {
+            number++;
+            lines.add(wrap.apply(number + ". " + instruction.heading(), "   "));
+            for (String command : instruction.commands()) { // only comments are wrapped, so that commands can be copied
+                lines.add(command.startsWith("#") ? wrap.apply("     " + command, "     # ") : "     " + command);
+            }
+            lines.add(wrap.apply("   " + instruction.ending(), "   "));
+        }
+        return lines.toString();
+    }
+
     /** Returns the sections between the reasons and the table. A section may have no lines. */
     List<Section> alerts() {
         return List.of(
@@ -88,8 +120,8 @@ public record PlanSummary(
                 new Section("Utilization", utilization));
     }
 
-    /** Returns the sections that follow the table. A section may have no lines. */
-    List<Section> details() {
+    /** Returns the sections that follow the table, in the terminal and on the page. A section may have no lines. */
+    public List<Section> details(RunResult simulated) {
         var sections = new ArrayList<Section>();
         sections.add(new Section("Duration", duration));
         sections.addAll(effects);
@@ -97,6 +129,8 @@ public record PlanSummary(
         sections.add(new Section("Assumed", assumptions));
         sections.add(new Section("Unknown", unknowns));
         sections.add(new Section("Notes", notes));
+        var caveat = CalibrationCaveat.of(simulated.profile().stream().toList(), /* hasLatencies= */ false);
+        sections.add(new Section("Model", caveat.stream().toList()));
         return sections;
     }
 
@@ -117,9 +151,9 @@ public record PlanSummary(
     }
 
     /** Returns the verdict and its sections as plain text, without the table and the runbook. */
-    public String toText() {
+    public String toText(RunResult simulated) {
         var text = new StringBuilder("Verdict: " + verdict + "\n" + change + "\n");
-        Stream.of(List.of(reasonSection()), alerts(), details())
+        Stream.of(List.of(reasonSection()), alerts(), details(simulated))
                 .flatMap(List::stream)
                 .forEach(section -> section.lines().forEach(line -> text.append(section.title() + ": " + line + "\n")));
         return text.toString();

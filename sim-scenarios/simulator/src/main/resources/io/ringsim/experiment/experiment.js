@@ -35,14 +35,19 @@
     return parent.appendChild(Object.assign(document.createElement(tag), properties));
   }
 
+  /** Returns the view as the parameters of the address. */
+  function describeView() {
+    const fixed = keys.map((key, k) => key.values.indexOf(view.fixed[k])).join('.');
+    return String(new URLSearchParams({ axis: view.axis, line: view.line ?? '', fixed, plots: view.metrics.join('.') }));
+  }
+
   function addSelect(parent, id, label, options, selected, choose) {
     const select = add(add(parent, 'label', { textContent: label }), 'select', { id });
     options.forEach(([value, textContent]) => add(select, 'option', { textContent, selected: value === selected }));
     select.onchange = () => {
       choose(options[select.selectedIndex][0]);
       render();
-      const { axis, line, fixed, metrics: plotted } = view;
-      history.replaceState(null, '', `#${new URLSearchParams({ axis, line: line ?? '', fixed: keys.map((key, k) => key.values.indexOf(fixed[k])).join('.'), plots: plotted.join('.') })}`);
+      history.replaceState(null, '', '#' + describeView());
       document.getElementById(id).focus();
     };
   }
@@ -293,7 +298,7 @@
   /** Opens the variant or restores the plots that the address names. */
   function followAddress() {
     document.getElementById(location.hash.slice(1))?.setAttribute('open', '');
-    const values = new URLSearchParams(location.hash.includes('=') ? location.hash.slice(1) : '');
+    const values = new URLSearchParams(location.hash.includes('=') ? location.hash.slice(1) : history.state ?? '');
     const readers = {
       axis: ([key]) => (key === SEED || key in keys) && (view.axis = key) < Infinity,
       line: ([key]) => !keys.length || (key in keys && (view.line = key) >= 0),
@@ -302,6 +307,8 @@
     };
     const ignored = [...values].filter(([key, text]) => !(Object.hasOwn(readers, key) && readers[key](text.split('.').map(Number))));
     render();
+    // The address of a variant has no view, so the history entry keeps it for Back and for a reload.
+    history.replaceState(describeView(), '');
     if (ignored.length) root.prepend(add(root, 'p', { className: 'warned', textContent: `Ignored in the address, because it is not valid here: ${ignored.map(pair => pair.join('=')).join(', ')}` }));
   }
 

@@ -27,7 +27,6 @@ import io.ringsim.plan.MeasuredLoad;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Runbook;
-import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.PlanSummary;
 import io.ringsim.report.PlanSummary.Section;
@@ -65,6 +64,7 @@ final class PlanPrinter {
             MeasuredLoad measured,
             List<String> assumptions,
             List<String> unknowns,
+            Optional<String> search,
             Optional<Path> report,
             Terminal terminal) {
         this.report = report;
@@ -81,7 +81,7 @@ final class PlanPrinter {
         this.summary = new PlanSummary(
                 forecast.verdict().toString(),
                 forecast.verdict().outcome(),
-                headline("; "),
+                headline("; ") + search.map(counts -> "; " + counts).orElse(""),
                 Stream.concat(forecast.failures().stream().map(Object::toString), doubts)
                         .toList(),
                 decidingInputs(),
@@ -89,7 +89,7 @@ final class PlanPrinter {
                 utilization,
                 measured.replacesSimulated(forecast.change().scenario()),
                 table(/* hasVerdicts= */ true).map(TextTable::toColumns).orElse(List.of()),
-                forecast.verdict().mayWork() ? List.of(describeDuration()) : List.of(),
+                forecast.verdict().mayWork() ? describeDuration() : List.of(),
                 describeEffects(),
                 ring.warnings(),
                 assumptions,
@@ -160,20 +160,11 @@ final class PlanPrinter {
                 .or(() -> table(/* hasVerdicts= */ false))
                 .ifPresent(table -> text.append(terminal.fit(table.toString())).append('\n'));
 
-        if (forecast.verdict().mayWork()) {
-            appendDuration();
-        }
-        summary.effects().forEach(section -> appendSection(section.title(), section.lines()));
-
-        appendSection("Check", summary.inputWarnings());
-        appendSection("Assumed", summary.assumptions());
-        appendSection("Read", ring.fileSummaries());
-        appendSection("Unknown", summary.unknowns());
-        appendSection("Notes", summary.notes());
-        CalibrationCaveat.of(List.of(profile.toString()), /* hasLatencies= */ false)
-                .ifPresent(caveat -> appendLine("Model", caveat));
+        summary.details(forecast.likely().result()).forEach(section -> appendSection(section.title(), section.lines()));
         report.ifPresent(path -> appendLine("Report", path.toString()));
-        appendRunbook();
+        if (!summary.runbook().isEmpty()) {
+            text.append("\n" + summary.runbookTitle() + "\n" + summary.runbookText(terminal::wrap));
+        }
         return text.toString();
     }
 
@@ -184,6 +175,7 @@ final class PlanPrinter {
     private List<Section> describeEffects() {
         var sections = new ArrayList<Section>();
         if (forecast.verdict().mayWork()) {
+            sections.add(new Section("Limit", describeLimit()));
             forecast.samples().ifPresent(samples -> sections.add(new Section("Samples", describeSamples(samples))));
             sections.add(new Section("Cleanup", describeCleanup()));
             sections.add(new Section("Balance", describeBalance()));
@@ -198,6 +190,7 @@ final class PlanPrinter {
             sections.add(new Section("Peak range", range.stream().toList()));
         }
         sections.add(new Section("Availability", describeAvailability()));
+        sections.add(new Section("Read", ring.fileSummaries()));
         sections.removeIf(section -> section.lines().isEmpty());
         return sections;
     }
@@ -311,37 +304,33 @@ final class PlanPrinter {
         return new TextTable(steps).footer("total", Amounts.bytes(forecast.totalBytes()), time);
     }
 
-    private String describeDuration() {
+    private List<String> describeDuration() {
         var total = forecast.duration();
         String limits = forecast.slowestPlan().describeLimits();
-        return Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
+        String range = Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
                 + Amounts.estimate(total.high()) + " (low / likely / high)"
                 + (limits.isEmpty() ? "" : "; limited by " + limits);
-    }
-
-    private void appendDuration() {
-        Plan slowest = forecast.slowestPlan();
-        appendSection("Duration", summary.duration());
-        raiseCommands(slowest, profile).ifPresent(commands -> appendLimit(slowest, commands));
 
         long entireSSTableBytes = forecast.plans().stream()
                 .flatMap(plan -> plan.peers().stream())
                 .mapToLong(Plan.PeerPlan::entireBytes)
                 .sum();
-        if (entireSSTableBytes > 0) {
-            appendLine(
-                    "",
-                    Amounts.percentage((double) entireSSTableBytes / forecast.totalBytes())
-                            + " of the bytes are entire SSTables");
+        if (entireSSTableBytes == 0) {
+            return List.of(range);
         }
+        String share = Amounts.percentage((double) entireSSTableBytes / forecast.totalBytes());
+        return List.of(range, share + " of the bytes are entire SSTables");
     }
 
-    private void appendLimit(Plan slowest, String commands) {
+    private List<String> describeLimit() {
+        Plan slowest = forecast.slowestPlan();
         String settings = slowest.throttles().stream()
                 .map(limit -> Runbook.settingName(limit, profile))
                 .collect(Collectors.joining(", "));
-        appendLine("Limit", settings + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"));
-        text.append(INDENT + "  " + commands + "\n");
+        String advice = settings + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:");
+        return raiseCommands(slowest, profile)
+                .map(commands -> List.of(advice, "  " + commands))
+                .orElse(List.of());
     }
 
     private List<String> describeSamples(Forecast.Samples samples) {
@@ -467,20 +456,6 @@ final class PlanPrinter {
         return lines;
     }
 
-    private void appendRunbook() {
-        int number = 0;
-        for (var instruction : summary.runbook()) {
-            text.append(number == 0 ? "\n" + summary.runbookTitle() + "\n" : "");
-            number++;
-            appendWrapped(number + ". " + instruction.heading(), "   ");
-            for (String command : instruction.commands()) { // only comments are wrapped, so that commands can be copied
-                text.append(command.startsWith("#") ? terminal.wrap("     " + command, "     # ") : "     " + command)
-                        .append('\n');
-            }
-            appendWrapped("   Wait until " + instruction.waitFor() + ".", "   ");
-        }
-    }
-
     /** Appends lines beside a title, or nothing if there are no lines. */
     private void appendSection(String title, List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
@@ -489,9 +464,14 @@ final class PlanPrinter {
     }
 
     private void appendLine(String title, String value) {
-        appendWrapped(
-                String.format(Locale.ROOT, "%-13s %s", title, value),
-                INDENT + " ".repeat(value.length() - value.stripLeading().length()));
+        String line = String.format(Locale.ROOT, "%-13s %s", title, value);
+        if (value.startsWith(" ") && PlanSummary.startOfCommand(value) >= 0) {
+            text.append(line).append('\n'); // a wrapped command cannot be copied
+        } else {
+            appendWrapped(
+                    line,
+                    INDENT + " ".repeat(value.length() - value.stripLeading().length()));
+        }
     }
 
     private void appendWrapped(String line, String indent) {

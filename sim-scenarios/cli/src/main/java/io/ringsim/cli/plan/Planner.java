@@ -26,6 +26,9 @@ final class Planner {
     private final PlanFiles files;
     private final Shell shell;
 
+    /** The largest change that works, if any does, and the sentence that says which numbers of nodes work. */
+    private record Search(Optional<Change> largest, String counts) {}
+
     /** Rejects invalid output options at once, because the simulations can take long. */
     Planner(PlanOptions options, Shell shell) {
         this.options = options;
@@ -36,7 +39,8 @@ final class Planner {
     /** Plans the one change that the factory creates for the ring in a file, and returns the exit code. */
     int plan(String file, PlanOptions.ChangeFactory factory) {
         LoadedRing loaded = options.readRing(file, shell);
-        return simulateAndPrint(factory.of(loaded, options.baseScenario(loaded)), loaded, /* isRejected= */ false);
+        return simulateAndPrint(
+                factory.of(loaded, options.baseScenario(loaded)), loaded, /* search= */ Optional.empty());
     }
 
     /**
@@ -49,19 +53,16 @@ final class Planner {
         RingOptions.requireKeyspaces(loaded);
         List<Change> candidates = factory.candidates(loaded, base);
         if (candidates.isEmpty()) {
-            return simulateAndPrint(factory.of(loaded, base), loaded, /* isRejected= */ false);
+            return simulateAndPrint(factory.of(loaded, base), loaded, /* search= */ Optional.empty());
         }
 
-        Optional<Change> largest = searchLargestThatWorks(candidates, loaded);
-        return simulateAndPrint(largest.orElse(candidates.get(0)), loaded, /* isRejected= */ largest.isEmpty());
+        Search search = searchLargestThatWorks(candidates, loaded);
+        return simulateAndPrint(search.largest().orElse(candidates.get(0)), loaded, Optional.of(search));
     }
 
-    /**
-     * Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict.
-     *
-     * @param isRejected whether a search has found no change that works
-     */
-    private int simulateAndPrint(Change change, LoadedRing loaded, boolean isRejected) {
+    /** Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict. */
+    private int simulateAndPrint(Change change, LoadedRing loaded, Optional<Search> search) {
+        boolean isRejected = search.isPresent() && search.get().largest().isEmpty();
         Forecast forecast;
         PlanPrinter printer;
         try (var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), files.reportDirectory())) {
@@ -74,7 +75,14 @@ final class Planner {
             assumptions.addAll(forecast.diskAssumptions(loaded));
             var measured = options.measuredLoad(change.scenario());
             printer = new PlanPrinter(
-                    forecast, loaded, measured, assumptions, unknowns, runner.report(), shell.terminal());
+                    forecast,
+                    loaded,
+                    measured,
+                    assumptions,
+                    unknowns,
+                    search.map(Search::counts),
+                    runner.report(),
+                    shell.terminal());
             runner.finish(printer.summary());
         }
 
@@ -110,12 +118,8 @@ final class Planner {
         return options.measuredLoad(change.scenario()).applyTo(forecast);
     }
 
-    /**
-     * Tries the changes, which are ordered by their number of nodes, and prints which numbers work.
-     *
-     * @return the largest change that works; empty if none does
-     */
-    private Optional<Change> searchLargestThatWorks(List<Change> changes, LoadedRing loaded) {
+    /** Tries the changes, which are ordered by their number of nodes, and prints which numbers work. */
+    private Search searchLargestThatWorks(List<Change> changes, LoadedRing loaded) {
         Optional<Change> largest = Optional.empty();
         var trials = new ArrayList<Boundary.Trial>();
         List<Step> simulatedSteps = List.of();
@@ -139,8 +143,9 @@ final class Planner {
             }
         }
         var stream = options.format() == Format.TEXT ? shell.out() : shell.err();
-        stream.print(Boundary.of("count", trials) + "\n\n");
-        return largest;
+        var search = new Search(largest, Boundary.of("count", trials));
+        stream.print(search.counts() + "\n\n");
+        return search;
     }
 
     /**

@@ -88,7 +88,8 @@ public final class ReportCommand implements Callable<Integer> {
         if (output.format() == Format.TEXT) {
             String checks = isVerbose ? "\n" + CheckTables.ofRun(stored.result(), shell.terminal()) : "";
             shell.out()
-                    .print(plan.toText() + checks + "Report: " + stored.folder().resolve("report.html") + "\n");
+                    .print(plan.toText(stored.result()) + checks + "Report: "
+                            + stored.folder().resolve("report.html") + "\n");
         } else {
             shell.out().print(output.format().json(RunJson.document(stored)));
         }

@@ -15,13 +15,10 @@ import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.TrialCost;
 import io.ringsim.file.Variant;
 import io.ringsim.history.RequestCounts;
-import io.ringsim.host.setting.Profile;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
-import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
-import io.ringsim.scenario.Scenario;
 import io.ringsim.sweep.SweepResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.Warning;
@@ -39,7 +36,6 @@ import java.util.stream.Collectors;
  */
 final class ResultsPrinter {
     private static final int FAILURES_SHOWN = 20;
-    private static final int OTHER_SEEDS_SHOWN = 12;
     private static final int OTHER_VARIANTS_SHOWN = 5;
     private static final int WRAP_WIDTH = 120;
     private static final String REQUESTS_NOTE =
@@ -86,15 +82,8 @@ final class ResultsPrinter {
         out.print(sweep.scenarios().get(0).scenario() + ": " + totals + "\n");
     }
 
-    /** Prints a note if the results rely on parts of the model that were not validated against a real cluster. */
-    void printCaveat(List<Scenario> scenarios) {
-        var profiles = scenarios.stream()
-                .flatMap(scenario -> scenario.profiles().stream())
-                .map(Profile::toString)
-                .toList();
-        boolean hasLatencies =
-                scenarios.stream().anyMatch(scenario -> !scenario.workloads().isEmpty());
-        CalibrationCaveat.of(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
+    void printCaveat(SuiteResult suite) {
+        suite.caveat().ifPresent(caveat -> out.print(caveat + "\n"));
     }
 
     /** Prints what the seeds of a variant covered: probes, assertions, requests and checks. */
@@ -209,9 +198,9 @@ final class ResultsPrinter {
             if (failureCount <= FAILURES_SHOWN) {
                 out.print(isSearch ? "" : "\n");
                 printHeadline(heading + ", " + finding.text() + formatOtherVariants(alike));
-                failure.get().remedy().ifPresent(remedy -> printHeadline("  Remedy: " + remedy));
-                out.print(String.join("\n", failure.get().commands()).indent(2)
-                        + formatOtherSeeds(failure.get().seeds()));
+                finding.advice().forEach(advice -> printHeadline("  " + advice));
+                out.print(String.join("\n", failure.get().commands()).indent(2));
+                failure.get().otherSeeds().ifPresent(seeds -> out.print(seeds.indent(2)));
             }
         }
         for (var scenario : failureCounts.entrySet()) {
@@ -264,17 +253,5 @@ final class ResultsPrinter {
                 .percentage("Had to succeed", counts -> (double) counts.required() / counts.sent())
                 .count("Overload", RequestCounts::overloaded)
                 .count("Contention", RequestCounts::contended));
-    }
-
-    /** Lists the other seeds of a failure, so that a fix can be tested on them without another sweep. */
-    private static String formatOtherSeeds(List<Long> seeds) {
-        if (seeds.size() == 1) {
-            return "";
-        }
-        return seeds.stream()
-                .skip(1)
-                .limit(OTHER_SEEDS_SHOWN)
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ", "  also: ", seeds.size() - 1 > OTHER_SEEDS_SHOWN ? ", ...\n" : "\n"));
     }
 }

@@ -21,7 +21,7 @@ record RunOutput(
         Shell shell, Format format, List<String> metrics, boolean isVerbose, boolean isSuite, boolean isSweep) {
     /** Prints the runs, the findings and the table, and then the paths of the HTML pages. */
     void print(List<VariantResult> results, SuiteResult suite, ResultTable table, List<Path> pages) {
-        table.unmatchedPatterns().forEach(name -> shell.printErr("warning: no run has a value for " + name));
+        table.unmatchedPatternWarnings().forEach(shell::printErr);
         var data = new RunData(shell, format, results, suite, new MetricSelection(metrics));
         var printer = new ResultsPrinter(shell, format);
         if (!isSweep) {
@@ -71,8 +71,7 @@ record RunOutput(
         if (!isSuite) {
             printer.printHeadline(suite);
         }
-        printer.printCaveat(
-                variants.stream().map(variant -> variant.folder().scenario()).toList());
+        printer.printCaveat(suite);
     }
 
     private void printChecks(VariantResult variant, ScenarioResult summary, ResultsPrinter printer) {

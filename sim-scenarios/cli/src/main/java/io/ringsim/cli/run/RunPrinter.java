@@ -11,13 +11,12 @@ import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.host.setting.Profile;
+import io.ringsim.report.Advice;
 import io.ringsim.report.Answer;
-import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.ExpectationSummary;
 import io.ringsim.report.LoadTables;
 import io.ringsim.report.OperationLimits;
-import io.ringsim.report.OtherWarnings;
 import io.ringsim.report.PhaseTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
@@ -109,22 +108,14 @@ final class RunPrinter {
             return line + "\n";
         }
         return wrapLine(line, /* indent= */ 2)
-                + result.remedy()
-                        .map(remedy -> wrapLine("  Remedy: " + remedy, /* indent= */ 2))
-                        .orElse("");
+                + Advice.of(result).remedies().stream()
+                        .map(remedy -> wrapLine("  " + remedy.label() + ": " + remedy.text(), /* indent= */ 2))
+                        .collect(Collectors.joining());
     }
 
     /** Lists the expectations, and the failed invariants that the headline does not name. */
     private String expectations(RunResult run) {
-        var rows = new ArrayList<>(ExpectationSummary.of(run));
-        for (var check : run.invariants()) {
-            if (check.failsRun() && !run.failedCheck().equals(Optional.of(check))) {
-                rows.add(ExpectationRun.of(
-                        check.name(),
-                        /* passed= */ false,
-                        check.findings().get(0).headline()));
-            }
-        }
+        var rows = ExpectationSummary.of(run);
         int statusWidth =
                 rows.stream().mapToInt(row -> status(row).length()).max().orElse(0);
         // A very long name does not widen the column.
@@ -174,8 +165,7 @@ final class RunPrinter {
 
     private String footer(RunResult result) {
         var text = new StringBuilder();
-        OtherWarnings.of(result).forEach(warning -> text.append(wrapLine("Warning: " + warning, /* indent= */ 2)));
-        CalibrationCaveat.of(result).ifPresent(caveat -> text.append(wrapLine(caveat, /* indent= */ 2)));
+        Advice.of(result).caveats().forEach(line -> text.append(wrapLine(line.markedText(), /* indent= */ 2)));
         Path report = folderOf.apply(result).resolve("report.html");
         text.append(Files.exists(report) ? "Report: " + report : "No HTML report in " + folderOf.apply(result))
                 .append('\n');
