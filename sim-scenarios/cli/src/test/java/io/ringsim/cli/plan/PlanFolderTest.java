@@ -110,9 +110,8 @@ class PlanFolderTest {
         var page = Files.readString(folder().resolve("report.html"));
         var header = page.substring(page.indexOf("<header"), page.indexOf("<dt>Assumed"));
         var words = header.replaceAll("<[^>]*>", " ").replace("&#39;", "'").replaceAll("\\s+", " ");
-        var lines = printed.substring(printed.indexOf("\nStep "), printed.indexOf("\nAssumed"))
-                .replaceAll("(?m)^Limit .*\n.*\n|^ .* are entire SSTables$", "");
-        assertThat(lines).contains("\ntotal ", "\nCleanup ", "\nPeak range ", "\nAvailability ");
+        var lines = printed.substring(printed.indexOf("\nStep "), printed.indexOf("\nAssumed"));
+        assertThat(lines).contains("\ntotal ", "\nLimit ", "\nCleanup ", "\nPeak range ", "\nAvailability ");
         assertThat(words).contains(lines.strip().replaceAll("\\s+", " "));
     }
 
