@@ -46,7 +46,7 @@ public final class HtmlPage {
 
     private static String chartPage(
             String title, String css, String policy, List<? extends Markup> body, String script) {
-        return scriptedPage(title, Uplot.CSS + css, policy, body, List.of(Uplot.SCRIPT, COPY_SCRIPT, script));
+        return scriptedPage(title, Uplot.CSS + css, policy, body, List.of(Uplot.SCRIPT + COPY_SCRIPT, script));
     }
 
     private static String scriptedPage(
