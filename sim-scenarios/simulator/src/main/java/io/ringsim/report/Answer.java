@@ -70,17 +70,21 @@ public final class Answer {
         return run.metrics().isEmpty() ? List.of() : new Answer(run).lines();
     }
 
-    /** Returns the brief form, followed by a line on the invariants that were not checked, if there are any. */
-    public static List<Line> briefLinesOf(RunResult run) {
+    /**
+     * Returns the brief form, followed by a line on the invariants that were not checked, if there are any.
+     *
+     * @param listOfChecks where the reader finds all checks, such as {@code --verbose}
+     */
+    public static List<Line> briefLinesOf(RunResult run, String listOfChecks) {
         var lines = new ArrayList<Line>(run.metrics().isEmpty() ? List.of() : new Answer(run).briefLines());
         assumedClients(run).ifPresent(lines::add);
-        describeUncheckedInvariants(run).ifPresent(text -> lines.add(Line.info("Not checked", text)));
+        describeUncheckedInvariants(run, listOfChecks).ifPresent(text -> lines.add(Line.info("Not checked", text)));
         return lines;
     }
 
     /** Returns the brief form for the top of a page, which has no room for the line on streaming. */
     static List<Line> headerLinesOf(RunResult run) {
-        var lines = briefLinesOf(run);
+        var lines = briefLinesOf(run, "the table of checks");
         new Answer(run).streamingLine().ifPresent(lines::remove);
         run.load().ifPresent(load -> lines.add(0, Line.info("Load", load.describe())));
         return lines;
@@ -90,7 +94,7 @@ public final class Answer {
         return run.warningOf(WarningKind.ASSUMED_CLIENTS).map(warning -> Line.info("Assumed", warning.toString()));
     }
 
-    private static Optional<String> describeUncheckedInvariants(RunResult run) {
+    private static Optional<String> describeUncheckedInvariants(RunResult run, String listOfChecks) {
         if (run.invariants().isEmpty() && run.isPartial()) {
             return Optional.of("all invariants");
         }
@@ -99,7 +103,7 @@ public final class Answer {
                 .map(RunResult.InvariantRun::name)
                 .toList();
         return skippedNames.size() > 1
-                ? Optional.of(skippedNames.size() + " invariants; --verbose lists them")
+                ? Optional.of(skippedNames.size() + " invariants; " + listOfChecks + " lists them")
                 : skippedNames.stream().findFirst();
     }
 

@@ -82,7 +82,7 @@ public final class OperationLimits {
             var longest = Collections.max(group, Comparator.comparing(OperationText::durationOf));
             boolean omitsRest = lines.size() == linesMax - 1 && groups.size() > linesMax;
             var text = OperationText.title(group) + ": " + describe(longest, run)
-                    + (omitsRest ? "; --verbose has the other operations" : "");
+                    + (omitsRest ? "; the list of operations has the others" : "");
             lines.add(Line.info(lines.isEmpty() ? "Limited by" : "", text));
         }
         return lines;

@@ -132,7 +132,7 @@ class ClientDatacentersTest {
     void aRunPrintsWhereItAssumesTheClients() {
         var text = TWO_DATACENTERS + "timeline: [{ at: 1s, do: wait }]";
 
-        assertThat(Answer.briefLinesOf(passed(text)))
+        assertThat(Answer.briefLinesOf(passed(text), "--verbose"))
                 .anyMatch(line -> line.label().equals("Assumed") && line.text().contains("dc1, dc2"));
         assertThat(passed(text, "keyspaces.ks.tables.t.dc=dc2").warningOf(WarningKind.ASSUMED_CLIENTS))
                 .isEmpty();

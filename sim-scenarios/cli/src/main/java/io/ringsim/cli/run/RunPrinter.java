@@ -88,7 +88,7 @@ final class RunPrinter {
         blocks.add(expectations(result));
         var phases = PhaseTable.of(result);
         blocks.add(phases.rows().isEmpty() ? "" : TextTable.of(phases).indent(2));
-        var lines = isVerbose ? Answer.of(result) : Answer.briefLinesOf(result);
+        var lines = isVerbose ? Answer.of(result) : Answer.briefLinesOf(result, "--verbose");
         blocks.add(lines.stream().map(this::answerLine).collect(Collectors.joining()));
         blocks.add(isVerbose ? details(result) : "");
         blocks.add(footer(result));

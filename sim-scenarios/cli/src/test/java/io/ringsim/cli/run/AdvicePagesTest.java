@@ -94,7 +94,7 @@ class AdvicePagesTest {
         assumeTrue(program.isPresent(), "needs Chromium");
         folder = Files.createDirectory(temporary.resolve(ODD));
         Files.writeString(folder.resolve("lost.yaml"), LOST_FILE);
-        Files.writeString(folder.resolve("other.yaml"), LOST_FILE.replace("4.1", "4.0"));
+        Files.writeString(folder.resolve("other.yaml"), LOST_FILE.replace("4.1", "4.0") + "workload: { rate: 2/s }\n");
         Files.writeString(folder.resolve("status.txt"), STATUS.replace("r1", ODD));
         Files.writeString(folder.resolve("df.txt"), DF);
         browser = Browser.start(program.get(), Files.createDirectory(temporary.resolve("profile")));
@@ -159,6 +159,7 @@ class AdvicePagesTest {
                         "")
                 .replaceAll("\\(Cassandra\\s+(\\S+),\\s+seed\\s+(\\d+)\\)", "  profile $1  seed $2")
                 .replaceAll("(?m)^  Streaming .*|\\(likewise .*\\)$", "")
+                .replace("--verbose", "the table of checks")
                 .split("\n| {2,}", -1);
 
         assertThat(Stream.of(cells).filter(cell -> !visible.contains(words(cell))))
@@ -171,7 +172,7 @@ class AdvicePagesTest {
         FAILED_RUN  | Remedy: add retry                 | Not calibrated
         SEEDS       | Remedy: add retry                 | profile 2.1, 4.1 (only 5.0
         EXPERIMENT  | Remedy: add retry                 | also: 2
-        SUITE       | Remedy: add retry                 | profile 4.1, 4.0 (only 5.0
+        SUITE       | Remedy: add retry                 | 4.0 (only 5.0 was recorded), and the latency model
         PLAN        | nodetool setstreamthroughput      | Not calibrated
         SEARCH      | count                             | (--with df.txt): df -h
         FAILED_PLAN | Necessary replicas                | Assumed
@@ -181,6 +182,7 @@ class AdvicePagesTest {
 
         assertThat(printed).as("the case has advice to find").contains(advice, other);
         assertPageShows(printed);
+        assertThat(evaluate("document.body.innerText")).doesNotContain("--verbose");
     }
 
     @ParameterizedTest
