@@ -42,7 +42,7 @@ class AdvicePagesTest {
         keyspaces:
           shop:
             replication: { class: SimpleStrategy, replication_factor: 3 }
-            tables: { orders: { data_per_node: 1MiB } }
+            tables: { orders: { rows: 100, row: 1KiB } }
         timeline:
           - { at: 0s, fault: loss, message: FILE, from: n1, next: 1 }
           - { at: 1s, do: bootstrap, node: n4 }
