@@ -190,6 +190,15 @@ class DeadNodesTest {
     }
 
     @Test
+    void aRunbookNamesEachFileOnceInAStep() {
+        var replacement = "replace --dead 192.0.2.2 --node 192.0.2.4 --set model.consistent_range_movement=false";
+
+        assertThat(planBesideStuckJoiner(replacement))
+                .containsOnlyOnce("# cassandra-env.sh")
+                .containsSubsequence("# cassandra-env.sh", "replace_address_first_boot", "rangemovement=false");
+    }
+
+    @Test
     void aStuckJoinerIsStoppedUntilAnotherNodeHasReplacedTheDeadNode() {
         assertThat(planBesideStuckJoiner("replace --dead 192.0.2.2 --node 192.0.2.5"))
                 .containsSubsequence(
