@@ -89,6 +89,25 @@ class HostsSuiteTest {
         assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
     }
 
+    /** Until a member sees the restarted host as Up, Akka's death watch reports that host's actors as terminated. */
+    @Test
+    void aRestartedHostReachesItsPeersAsSoonAsItServesClients() {
+        var run = run(parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { datacenters: { dc1: { nodes: 6, num_tokens: 2 } } }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 10, row: 100B } } }
+            workload: { clients: 8, rate: 40/s, keys: { count: 10 }, consistency: QUORUM, mix: { writes: 100% }, for: 20s }
+            timeline:
+              - { at: 1s, do: restart, node: n2, down: 5s }
+            expect:
+              - { failed_requests: 0 }
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
     /** A retry that reached the restarting member would never end. */
     @Test
     void aBootstrapThatItsHostHasCompletedIsNotRetriedWhileTheHostRestarts() {

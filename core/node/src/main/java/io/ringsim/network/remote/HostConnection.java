@@ -129,11 +129,6 @@ final class HostConnection {
         return other.equals(remoteService) && peerNumber == remoteNumber;
     }
 
-    @Nullable
-    ActorRef<Frame> remoteService() {
-        return remoteService;
-    }
-
     /** Sends the frame, or queues it until the connection is open and the flow control window has room. */
     void offer(Frame frame) {
         boolean canBypassQueue = waitingFrames.isEmpty() && canSend(frame);

@@ -64,8 +64,7 @@ public final class HostNetwork implements Network, AutoCloseable {
         this.codec = new WireCodec(settings.messageBytesMax());
 
         Config config = system.settings().config();
-        var behavior =
-                MessagingService.create(name, settings, canWatchRemote(config), bodyBytesMax(config), peers::set);
+        var behavior = MessagingService.create(name, settings, bodyBytesMax(config), peers::set);
         this.serviceNames = ServiceNames.ID.apply(system);
         // On Artery's threads, a frame changes pools less often, and busy actors cannot delay the service's heartbeats.
         var dispatcher = DispatcherSelector.fromConfig(config.getString(DISPATCHER_KEY));
@@ -94,13 +93,6 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     private static boolean isArteryEnabled(ActorSystem<?> system) {
         return !system.address().hasLocalScope() && system.settings().config().getBoolean("akka.remote.artery.enabled");
-    }
-
-    /** Returns whether Akka allows remote death watch, which it does in a cluster or if the application opts in. */
-    private static boolean canWatchRemote(Config config) {
-        // The provider is either the alias "cluster" or the class name ClusterActorRefProvider.
-        boolean isCluster = config.getString("akka.actor.provider").contains("luster");
-        return isCluster || config.getBoolean("akka.remote.use-unsafe-remote-features-outside-cluster");
     }
 
     /** Returns the number of message bytes that fit in one Artery frame. */

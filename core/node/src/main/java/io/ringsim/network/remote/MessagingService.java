@@ -35,10 +35,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The host connection closes, with all its node connections, when the remote service stops or restarts, when it is
  * silent for longer than the timeout, or when the counts in a {@link Frame.Heartbeat} reveal a lost message.
  * {@link Connections} manages the node connections within a host connection.
+ *
+ * <p>Death watch cannot tell that the remote service has stopped. Akka's {@code ClusterRemoteWatcher} reports every actor at the
+ * address of a removed member as terminated until it sees the next member there as Up, when that host already serves clients.
  */
 final class MessagingService extends AbstractBehavior<MessagingService.Command> {
     sealed interface Command extends DeadLetterSuppression
-            permits Attach, Detach, Connect, Dispatch, Flush, RemoteTerminated, Tick, Close, Frame {}
+            permits Attach, Detach, Connect, Dispatch, Flush, Tick, Close, Frame {}
 
     record Attach(NodeId node, Port<?> port) implements Command {}
 
@@ -69,9 +72,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
      */
     private record Flush(long line) implements Command {}
 
-    /** The messaging service at the other end of the host connection with the number {@code line} has stopped. */
-    private record RemoteTerminated(long line) implements Command {}
-
     private enum Tick implements Command {
         INSTANCE
     }
@@ -90,7 +90,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
 
     private final String networkName;
     private final HostNetworkSettings settings;
-    private final boolean canWatchRemote;
     private final int bodyBytesMax;
     private final Connections nodeConnections;
     private final Consumer<List<HostNetwork.Peer>> peersListener;
@@ -111,19 +110,17 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
      * Creates the behavior.
      *
      * @param networkName the name of the network, which is the same on all hosts
-     * @param canWatchRemote whether the Akka configuration allows remote death watch
      * @param bodyBytesMax the maximum number of message bytes in one frame
      * @param peersListener receives the connected hosts, once per heartbeat interval
      */
     static Behavior<Command> create(
             String networkName,
             HostNetworkSettings settings,
-            boolean canWatchRemote,
             int bodyBytesMax,
             Consumer<List<HostNetwork.Peer>> peersListener) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.keepAlive());
-            return new MessagingService(context, networkName, settings, canWatchRemote, bodyBytesMax, peersListener);
+            return new MessagingService(context, networkName, settings, bodyBytesMax, peersListener);
         }));
     }
 
@@ -131,7 +128,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             ActorContext<Command> context,
             String networkName,
             HostNetworkSettings settings,
-            boolean canWatchRemote,
             int bodyBytesMax,
             Consumer<List<HostNetwork.Peer>> peersListener) {
         super(context);
@@ -141,7 +137,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         this.sharedQueueBytes = MemoryBudget.share(context.getSystem());
         this.bodyBytesMax = bodyBytesMax;
         this.settings = settings;
-        this.canWatchRemote = canWatchRemote;
         this.rejectionLog =
                 new ThrottledLog(warning -> context.getLog().warn("{}", warning), Clock.of(context.getSystem())::nanos);
         this.nodeConnections = new Connections(rejectionLog);
@@ -164,7 +159,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
                 .onMessage(Attach.class, this::onAttach)
                 .onMessage(Detach.class, this::onDetach)
                 .onMessage(Connect.class, this::onConnect)
-                .onMessage(RemoteTerminated.class, this::onRemoteTerminated)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onMessageEquals(Close.INSTANCE, Behaviors::stopped)
                 .onSignal(PostStop.class, stop -> onStop())
@@ -328,7 +322,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             connection = addConnection(host);
         }
         if (!connection.isOpen()) {
-            open(connection, hello.service(), hello.number());
+            connection.open(hello.service(), hello.number());
         }
         hello.service().tell(new Frame.Welcome(hello.number(), Frame.VERSION, connection.number, self()));
         return this;
@@ -345,7 +339,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         } else if (welcome.version() != Frame.VERSION) {
             disconnect(connection, versionMismatch(welcome.version()));
         } else if (!connection.isOpen()) {
-            open(connection, welcome.service(), welcome.number());
+            connection.open(welcome.service(), welcome.number());
         } else if (!connection.isConnectedTo(welcome.service(), welcome.number())) {
             disconnect(connection, connection + " reconnected or restarted");
         }
@@ -366,14 +360,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
                 + frame.reason());
         if (connection != null) {
             disconnect(connection, localAddress() + " rejected a frame: " + frame.reason());
-        }
-        return this;
-    }
-
-    private Behavior<Command> onRemoteTerminated(RemoteTerminated terminated) {
-        var connection = byNumber.get(terminated.line());
-        if (connection != null) {
-            disconnect(connection, connection + " has terminated");
         }
         return this;
     }
@@ -444,13 +430,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
                 .tell(new Frame.Hello(Frame.VERSION, connection.number, self()), akka.actor.ActorRef.noSender());
     }
 
-    private void open(HostConnection connection, ActorRef<Frame> remoteService, long number) {
-        connection.open(remoteService, number);
-        if (canWatchRemote) {
-            getContext().watchWith(remoteService, new RemoteTerminated(connection.number));
-        }
-    }
-
     /** Closes a host connection and notifies the remote host. */
     private void disconnect(HostConnection connection, String reason) {
         connection.sendGoodbye(reason);
@@ -468,10 +447,6 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         byNumber.remove(connection.number);
         lastSeenOn.values().removeIf(candidate -> candidate.number == connection.number);
         lastSentOn.values().removeIf(candidate -> candidate.number == connection.number);
-        var remoteService = connection.remoteService();
-        if (canWatchRemote && remoteService != null) {
-            getContext().unwatch(remoteService);
-        }
         nodeConnections.closeAll(connection, reason);
     }
 

@@ -135,7 +135,6 @@ public final class StreamingHost implements AutoCloseable {
         LoggerFactory.getILoggerFactory(); // initialize SLF4J before many threads log concurrently
         var config = ConfigFactory.parseString("""
             akka.actor.provider = remote
-            akka.remote.use-unsafe-remote-features-outside-cluster = on
             akka.remote.warn-about-direct-use = off
             akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             """)
