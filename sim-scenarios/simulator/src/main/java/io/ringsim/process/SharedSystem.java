@@ -163,10 +163,7 @@ final class SharedSystem implements Deployment, Subsystems {
     private NodeSettings settingsOf(NodeId node, Location location) {
         return NodeSettings.defaults(node, location, emptyView, ring.design().keyspaces())
                 .withTables(ring.design().rowMetadata())
-                .withSizeOnlyKeyspaces(ring.design().tables().stream()
-                        .map(table -> table.id().keyspace())
-                        .distinct()
-                        .toList())
+                .withSizeOnlyKeyspaces(ring.design().sizeOnlyKeyspaces())
                 .withOperations(settings.operations())
                 .withRequests(settings.requests());
     }

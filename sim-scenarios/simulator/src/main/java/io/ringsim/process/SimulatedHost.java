@@ -443,7 +443,10 @@ public final class SimulatedHost implements HostDisks {
                     deliverEarlyCommands(node.id(), context.getSelf());
                 }
                 var observed = MembershipObserver.intercept(
-                        Node.create(nodeSettings, hosts.decorate(subsystems), watcher),
+                        Node.create(
+                                nodeSettings.withSizeOnlyKeyspaces(ring.design().sizeOnlyKeyspaces()),
+                                hosts.decorate(subsystems),
+                                watcher),
                         event -> onMembershipEvent(node, event));
                 return Behaviors.transformMessages(
                         Node.Command.class,

@@ -200,6 +200,11 @@ public record RingDesign(
                 .collect(Collectors.groupingBy(TableId::keyspace));
     }
 
+    /** Returns the keyspaces that have a size-only table, which the schema does not list. */
+    public List<String> sizeOnlyKeyspaces() {
+        return tables.stream().map(table -> table.id().keyspace()).distinct().toList();
+    }
+
     /** {@return the schemas of the row tables, as an immutable list in declaration order} */
     public List<TableMetadata> rowMetadata() {
         return rowTables.stream().map(RowTable::metadata).toList();

@@ -108,6 +108,23 @@ class HostsSuiteTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 
+    @Test
+    void aChangeOfReplicationStreamsAKeyspaceThatHasOnlySizes() {
+        var run = run(parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { datacenters: { dc1: { nodes: 2, num_tokens: 2 } } }
+            keyspaces:
+              archive: { replication: { class: NetworkTopologyStrategy, dc1: 1 }, tables: { events: { data_per_node: 10MiB } } }
+            timeline:
+              - { at: 1s, do: alter, node: n1, dc: dc1, replication_factor: 2 }
+            expect:
+              - { metric: streamed, min: 19MiB, max: 21MiB }
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
     /** A retry that reached the restarting member would never end. */
     @Test
     void aBootstrapThatItsHostHasCompletedIsNotRetriedWhileTheHostRestarts() {
