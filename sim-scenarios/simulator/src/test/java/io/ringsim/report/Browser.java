@@ -227,27 +227,64 @@ public final class Browser implements AutoCloseable {
         throw new IOException("never so: " + expression);
     }
 
-    /** Moves the mouse to the centre of an element and clicks. */
+    /** Moves the mouse to the centre of the element with the given id, and clicks. */
     public void click(String id) throws IOException, InterruptedException {
-        var place = evaluate("(() => { const it = document.getElementById('" + id
-                + "'); it.scrollIntoView({ block: 'center' }); const box = it.getBoundingClientRect();"
-                + " return [box.x + box.width / 2, box.y + box.height / 2]; })()");
-        for (String type : List.of("mousePressed", "mouseReleased")) {
-            call(
-                    "Input.dispatchMouseEvent",
-                    node().put("type", type)
-                            .put("x", place.get(0).asDouble())
-                            .put("y", place.get(1).asDouble())
-                            .put("button", "left")
-                            .put("clickCount", 1));
+        click("#" + id, 1);
+    }
+
+    /** Moves the mouse to the centre of the first element that matches a CSS selector. Two clicks are a double click. */
+    public void click(String selector, int clicks) throws IOException, InterruptedException {
+        var place = evaluate("(it => { it.scrollIntoView({ block: 'center' }); const box = it.getBoundingClientRect();"
+                + " return [box.x + box.width / 2, box.y + box.height / 2]; })(document.querySelector("
+                + JSON.writeValueAsString(selector) + "))");
+        clickAt(place.get(0).asDouble(), place.get(1).asDouble(), clicks);
+    }
+
+    /** Clicks at a point of the viewport, in CSS pixels. Two clicks are a double click. */
+    public void clickAt(double x, double y, int clicks) throws IOException, InterruptedException {
+        for (int count = 1; count <= clicks; count++) {
+            for (String type : List.of("mousePressed", "mouseReleased")) {
+                call(
+                        "Input.dispatchMouseEvent",
+                        node().put("type", type)
+                                .put("x", x)
+                                .put("y", y)
+                                .put("button", "left")
+                                .put("clickCount", count));
+            }
         }
     }
 
+    /** Presses a key, named as in {@code KeyboardEvent.key}. Space, Home and End also have their default action. */
     public void press(String key, String text) throws IOException, InterruptedException {
-        call(
-                "Input.dispatchKeyEvent",
-                node().put("type", "keyDown").put("key", key).put("text", text));
-        call("Input.dispatchKeyEvent", node().put("type", "keyUp").put("key", key));
+        int code = switch (key) {
+            case " " -> 32;
+            case "End" -> 35;
+            case "Home" -> 36;
+            default -> 0;
+        };
+        var event = node().put("key", key).put("windowsVirtualKeyCode", code);
+        call("Input.dispatchKeyEvent", event.deepCopy().put("type", "keyDown").put("text", text));
+        call("Input.dispatchKeyEvent", event.put("type", "keyUp"));
+    }
+
+    /** Reloads the page, and blocks until it has loaded. */
+    public void reload() throws IOException, InterruptedException {
+        evaluate("window.isStale = true");
+        call("Page.reload", node());
+        await("!window.isStale && document.readyState === 'complete'");
+    }
+
+    /** Presses Back (-1) or Forward (1). Does not block, so await what the page should then show. */
+    public void traverseHistory(int by) throws IOException, InterruptedException {
+        var history = call("Page.getNavigationHistory", node());
+        var entry = history.path("entries").path(history.path("currentIndex").asInt() + by);
+        call("Page.navigateToHistoryEntry", node().set("entryId", entry.path("id")));
+    }
+
+    /** Navigates as the address bar does, so a new fragment keeps the page. Does not wait for the page. */
+    public void enterAddress(URI address) throws IOException, InterruptedException {
+        call("Page.navigate", node().put("url", address.toString()));
     }
 
     /** Returns the errors that the page has reported since it was opened. */
