@@ -16,6 +16,7 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.MalformedTextException;
@@ -149,7 +150,8 @@ public final class SimulatedTarget implements Target {
 
     @Override
     public String banner() {
-        return "A simulated ring of " + ring.nodes().size() + " nodes, seed " + ring.seed() + omittedTablesNote;
+        return "A simulated ring of " + Amounts.count(ring.nodes().size(), "node") + ", seed " + ring.seed()
+                + omittedTablesNote;
     }
 
     @Override

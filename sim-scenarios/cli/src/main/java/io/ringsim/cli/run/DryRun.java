@@ -91,7 +91,8 @@ final class DryRun {
         var ring = scenario.ring();
         var lines = new ArrayList<String>();
         lines.add(variant.label(scenario.name()) + ", seed " + seed + ": "
-                + ring.nodes().size() + " nodes, " + ring.partitioner().name() + ", profile " + scenario.profile());
+                + Amounts.count(ring.nodes().size(), "node") + ", "
+                + ring.partitioner().name() + ", profile " + scenario.profile());
         for (var datacenter : ring.datacenters()) {
             lines.add("  " + datacenter.name() + ": "
                     + Amounts.count(datacenter.nodes().size(), "node") + " in " + String.join(", ", datacenter.racks())

@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import static io.ringsim.scenario.fault.FaultKeys.FILES;
 import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.InjectionContext;
@@ -44,7 +45,7 @@ public record BitRot(NodeId node, int files) implements NodeFault {
                 context.recordInstant(this, node + " had no SSTable with rows", Injection.NO_MATCH);
                 return;
             }
-            context.recordInstant(this, node + ", " + damaged + " files", Injection.INSTANT);
+            context.recordInstant(this, node + ", " + Amounts.count(damaged, "file"), Injection.INSTANT);
             if (damaged < files) {
                 var detail =
                         node + " damaged only " + damaged + " of " + files + " files, because it had no more SSTables";

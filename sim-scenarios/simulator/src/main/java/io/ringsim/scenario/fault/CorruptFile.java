@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import static io.ringsim.scenario.fault.FaultKeys.FILES;
 import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.hardware.SentFileDamage;
 import io.ringsim.intercept.ArrivingMessage;
@@ -74,8 +75,8 @@ public record CorruptFile(NodeId node, List<NodeId> to, MessageSelector selector
     @Override
     public void inject(InjectionContext context) {
         context.findTarget(this, node).ifPresent(target -> {
-            var detail =
-                    node + ", " + files() + " files" + selector.part() + (times > 1 ? ", " + times + " times" : "");
+            var detail = node + ", " + Amounts.count(files(), "file") + selector.part()
+                    + (times > 1 ? ", " + times + " times" : "");
             var onMatch = context.recordPending(this, detail, this::describeShortfall);
             target.disk().corruptSentFiles(new Rule(context.ring().streams(), onMatch));
         });

@@ -5,6 +5,9 @@ export const sum = (all, value) => all.reduce((total, one) => total + value(one)
 const MARKUP = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 export const escape = text => String(text).replace(/[&<>"]/g, c => MARKUP[c]);
 
+/** Returns a number with its noun: 1 node, 1,000 nodes. */
+export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+
 /** Joins up to four node names. For more nodes, returns their count. */
 export function list(names) {
   if (names.length > 4) return `${names.length} nodes`;

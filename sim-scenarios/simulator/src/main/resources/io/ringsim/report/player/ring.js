@@ -1,4 +1,4 @@
-import { clamp, list, size, sum } from './format.js';
+import { clamp, count, list, size, sum } from './format.js';
 import { downAt, isCut, isMember, activeFaults, progress, running, operationSessions, ringAt, sampleAt } from './run.js';
 import { TAU, geometryOf, onCircle, layoutOf, angleBetween } from './layout.js';
 import { write, writeAlong } from './shapes.js';
@@ -124,7 +124,7 @@ function drawMiddle(pen, { run, t, side, paint }, ring, streams, g) {
   const all = operationSessions(run, t);
   const [large, small] = streams.length
     ? [size(sum(all, stream => progress(stream, t))), `of ${size(sum(all, stream => stream.bytes))}`]
-    : [`${members.toLocaleString('en')} nodes`, size(stored)];
+    : [count(members, 'node'), size(stored)];
   const under = streams.length ? paint.panel : '';
   write(pen, large, g.c, g.c - side / 50, clamp(side / 23, 14, 22), 650, paint.ink, under);
   write(pen, small, g.c, g.c + side / 32, clamp(side / 38, 11, 14), 400, paint.soft, under);

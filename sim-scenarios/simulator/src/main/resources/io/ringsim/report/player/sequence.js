@@ -1,4 +1,4 @@
-import { escape, timestamp } from './format.js';
+import { count, escape, timestamp } from './format.js';
 import { fitted, widthOf } from './lanes.js';
 
 /** Draws the messages of one stream session, or of all sessions of a node, as a sequence diagram. */
@@ -31,7 +31,7 @@ export function sequenceDiagramOf(run, chosen, paint, width) {
   const peers = [...new Set(own.map(session => session.from === node ? session.to : session.from))];
   const rows = rowsOf(own, node, peers.length > 1);
   const omitted = rows.length - ROWS_SHOWN;
-  if (omitted > 0) rows.splice(ROWS_SHOWN / 2, omitted, { t: rows[ROWS_SHOWN / 2].t, style: 'note', text: `${omitted} rows omitted; see events.ndjson` });
+  if (omitted > 0) rows.splice(ROWS_SHOWN / 2, omitted, { t: rows[ROWS_SHOWN / 2].t, style: 'note', text: `${count(omitted, 'row')} omitted; see events.ndjson` });
   const times = Math.max(40, ...rows.map(row => widthOf(timestamp(row.t)))) + 12;
   const [left, right] = [times + 8, width - 16];
   let bottom = 4;
