@@ -30,12 +30,12 @@ record FaultWords(String start, String effect, String end, String label) {
         var label = name + " " + who;
         return switch (kind) {
             case "down" -> new FaultWords(who + is + "down", "", who + is + "up again", who + " down");
-            case "crash" ->
-                new FaultWords(
-                        who + (isOne ? " crashes" : " crash"),
-                        "",
-                        who + (isOne ? " restarts" : " restart"),
-                        who + " down");
+            case "crash" -> ofShutdown(who, isOne, isOne ? " crashes" : " crash", "");
+            case "kill" -> ofShutdown(who, isOne, is + "killed", "The process ends without a shutdown");
+            case "stop" -> ofShutdown(who, isOne, is + "stopped", "The process shuts down in an orderly way");
+            case "lose-disk" -> ofShutdown(who, isOne, is + "killed and wiped", "All data on the disk is lost");
+            case "wrong-directory" ->
+                ofShutdown(who, isOne, is + "killed", "The host must refuse to start on a wrong directory");
             case "partition", "hold" ->
                 fault.target().oneWay()
                         ? ofOneWayCut(kind.equals("hold"), who, whom)
@@ -74,8 +74,14 @@ record FaultWords(String start, String effect, String end, String label) {
             case "reorder" -> ofMessages("reordered", "Message reordering", name, detail);
             case "duplicate" -> ofMessages("duplicated", "Message duplication", name, detail);
             case "corrupt-message" -> ofMessages("corrupted", "Message corruption", name, detail);
-            default -> new FaultWords(name + ": " + detail, "", name + " ends: " + detail, name + " " + detail);
+            default ->
+                new FaultWords(
+                        name + ": " + detail, "", "The " + name + " fault ends (" + detail + ")", name + " " + detail);
         };
+    }
+
+    private static FaultWords ofShutdown(String who, boolean isOne, String predicate, String effect) {
+        return new FaultWords(who + predicate, effect, who + (isOne ? " restarts" : " restart"), who + " down");
     }
 
     private static FaultWords ofCut(boolean isHeld, String who, String whom, boolean isOne, boolean isOtherOne) {

@@ -134,31 +134,40 @@ final class Milestones {
     }
 
     /**
-     * Adds the time at which the last of the other nodes marked a crashed node down. A live run shows the first of them
-     * instead, because an entry that the user has seen must not move.
+     * Adds the times at which the first and the last of the other nodes marked a crashed node down. A live run has only
+     * the first, because an entry that the user has seen must not move.
      */
     private void addDetection(PlayedFaults.Fault crash, boolean isLive) {
         var start = crash.run().started();
-        var observers = new HashSet<NodeId>();
-        var last = start;
+        var observers = new TreeSet<NodeId>();
+        var marks = new ArrayList<RunEvent.LivenessChanged>();
         for (var change : recording.gossip().livenessChanges()) {
             boolean isDuring = change.at().compareTo(start) >= 0 && change.at().toMillis() < crash.untilMillis();
             if (isDuring && !Collections.disjoint(change.down(), crash.nodes()) && observers.add(change.node())) {
-                last = change.at();
-                if (isLive) {
-                    break;
-                }
+                marks.add(change);
             }
         }
-        if (!observers.isEmpty()) {
-            var title = Prose.list(new TreeSet<>(observers)) + (observers.size() > 1 ? " mark " : " marks ")
-                    + Prose.list(crash.nodes()) + " down";
+        if (marks.isEmpty()) {
+            return;
+        }
+        var first = marks.getFirst();
+        var marked = crash.nodes().stream().filter(first.down()::contains).toList();
+        var title = first.node() + " marks " + Prose.list(marked) + " down";
+        add(
+                first.at(),
+                Order.CONSEQUENCE,
+                Tone.PLAIN,
+                title,
+                "After " + Amounts.duration(first.at().minus(start)));
+        if (!isLive && marks.size() > 1) {
+            var last = marks.getLast().at();
+            var all = Prose.list(observers) + " have marked " + Prose.list(crash.nodes()) + " down";
             add(
                     last,
                     Order.CONSEQUENCE,
                     Tone.PLAIN,
-                    title,
-                    (isLive ? "After " : "Failure detection took ") + Amounts.duration(last.minus(start)));
+                    all,
+                    "Failure detection took " + Amounts.duration(last.minus(start)));
         }
     }
 
@@ -335,9 +344,9 @@ final class Milestones {
         var until = Collections.min(List.of(
                 Duration.ofMillis(period.get(period.size() - 1).start() + millis), run.virtualTime()));
         var title = (unchecked > 0 ? "At least " : "") + Amounts.count(failed) + " of "
-                + Amounts.count(failed + succeeded + unchecked, "client request") + " failed";
-        var text = "Between " + Amounts.duration(from) + " and " + Amounts.duration(until) + ": "
-                + String.join(", ", errors.keySet());
+                + Amounts.count(failed + succeeded + unchecked, "client request") + " since " + Amounts.duration(from)
+                + " failed";
+        var text = "Errors: " + String.join(", ", errors.keySet());
         add(until, Order.CONSEQUENCE, Tone.FAULT, title, text);
     }
 

@@ -15,6 +15,7 @@ import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.fault.Faults;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,13 +33,17 @@ class MilestonesTest {
 
     /** Returns the titles that follow the first, which is about the ring. */
     private List<String> titles() {
-        var nodes = Samples.grown(4, 1, 1, 1).initialNodes();
-        record.onStart(nodes);
-        var run = record.snapshot(RunResult.undecided("ring", 1, "", ofSeconds(60), nodes));
-        return Milestones.of(run, PlayedFaults.of(run, new PlayedRing(run)), /* isLive= */ true).stream()
+        return milestones(/* isLive= */ true).stream()
                 .skip(1)
                 .map(Play.Milestone::title)
                 .toList();
+    }
+
+    private List<Play.Milestone> milestones(boolean isLive) {
+        var nodes = Samples.grown(4, 1, 1, 1).initialNodes();
+        record.onStart(nodes);
+        var run = record.snapshot(RunResult.undecided("ring", 1, "", ofSeconds(60), nodes));
+        return Milestones.of(run, PlayedFaults.of(run, new PlayedRing(run)), isLive);
     }
 
     @Test
@@ -71,6 +76,32 @@ class MilestonesTest {
         record.onEvent(new RunEvent.LivenessChanged(ofSeconds(8), new NodeId("n3"), List.of(N1), List.of()));
 
         assertThat(titles()).containsExactly("n1 crashes", "n2 marks n1 down", "n1 restarts");
+    }
+
+    @Test
+    void theReportHasTheTimeOfAConvictionThatTheLivePageHasShown() {
+        fault("crash", Impact.STOPPED, "n1", 1, 50);
+        record.onEvent(new RunEvent.LivenessChanged(ofSeconds(7), new NodeId("n3"), List.of(N1), List.of()));
+        record.onEvent(new RunEvent.LivenessChanged(ofSeconds(8), new NodeId("n2"), List.of(N1), List.of()));
+
+        assertThat(milestones(/* isLive= */ false))
+                .containsAll(milestones(/* isLive= */ true))
+                .map(milestone -> milestone.t() + " " + milestone.title())
+                .contains("7000 n3 marks n1 down", "8000 n2 and n3 have marked n1 down");
+    }
+
+    @Test
+    void everyBuiltInFaultHasACaptionOfItsOwn() {
+        var kinds = Faults.PLUGINS.reserved().stream()
+                .filter(kind -> !List.of("start", "heal").contains(kind))
+                .toList();
+        for (int i = 0; i < kinds.size(); i++) {
+            fault(kinds.get(i), Impact.NONE, "n1", i, i + 1);
+        }
+
+        assertThat(titles())
+                .contains("n1 is killed", "n1 restarts")
+                .noneMatch(title -> title.matches(".*(: |fault ends).*"));
     }
 
     @Test
