@@ -116,33 +116,42 @@ export class Plot {
     ctx.restore();
   }
 
-  /** Shades faults and operations, each in a row. A label starts at its band, and yields to longer bands and their labels; zooming in makes room. */
+  /**
+   * Shades faults and operations, each in a row. A label starts at its band, and yields to longer bands and their labels.
+   * It then moves to the other row if that has room, and otherwise needs zooming in.
+   */
   drawBands(plot) {
     const { ctx, bbox } = plot;
     const px = uPlot.pxRatio;
     const [from, to] = this.view.range();
-    ctx.save();
-    Object.assign(ctx, { font: FONT.replace('12.5', 12.5 * px), textAlign: 'left', textBaseline: 'bottom' });
-    this.labels = this.view.bands.flatMap((all, row) => {
+    const bands = this.view.bands.flatMap((all, row) => all.filter(one => one.end >= from && one.start <= to)
+      .sort((a, b) => (b.end - b.start) - (a.end - a.start))
+      .map(({ label, start, end }) => ({ label, row, x: pixelOf(plot, start), width: Math.max(px, pixelOf(plot, end) - pixelOf(plot, start)) })));
+    const taken = [[], []];
+    this.labels = [];
+    /** Draws a band's bar and label in a row, and returns whether the label has room. Without it, only the band's own row gets the bar. */
+    const draw = (band, row) => {
+      const { label, x, width } = band;
       const y = bbox.top - (row ? 2 : 20) * px;
-      const bands = all.filter(one => one.end >= from && one.start <= to)
-        .sort((a, b) => (b.end - b.start) - (a.end - a.start))
-        .map(({ label, start, end }) => ({ label, x: pixelOf(plot, start), width: Math.max(px, pixelOf(plot, end) - pixelOf(plot, start)) }));
-      const taken = [];
-      ctx.fillStyle = row ? this.view.paint.link : this.view.paint.fault;
-      return bands.flatMap(({ label, x, width }) => {
-        ctx.globalAlpha = this.chart.rows ? 0 : row ? .06 : .09;
-        ctx.fillRect(x, bbox.top, width, bbox.height);
-        ctx.globalAlpha = 1;
-        ctx.fillRect(x, y, width, 2 * px);
-        const labelEnd = x + (widthOf(label) + 6) * px;
-        const fits = labelEnd <= ctx.canvas.width && !taken.some(([left, right]) => left < labelEnd && (right > x + px || left === x));
-        taken.push([x, Math.max(x + width, fits ? labelEnd : 0)]);
-        if (!fits) return [];
-        ctx.fillText(label, x, y - px);
-        return [label];
-      });
-    });
+      const labelEnd = x + (widthOf(label) + 6) * px;
+      const fits = labelEnd <= ctx.canvas.width && !taken[row].some(([left, right]) => left < labelEnd && (right > x + px || left === x));
+      if (!fits && row !== band.row) return false;
+      taken[row].push([x, Math.max(x + width, fits ? labelEnd : 0)]);
+      ctx.fillStyle = colourOf(band);
+      ctx.fillRect(x, y, width, 2 * px);
+      if (fits) ctx.fillText(label, x, y - px);
+      if (fits) this.labels.push(label);
+      return fits;
+    };
+    const colourOf = band => band.row ? this.view.paint.link : this.view.paint.fault;
+    ctx.save();
+    for (const band of this.chart.rows ? [] : bands) {
+      Object.assign(ctx, { fillStyle: colourOf(band), globalAlpha: band.row ? .06 : .09 });
+      ctx.fillRect(band.x, bbox.top, band.width, bbox.height);
+    }
+    Object.assign(ctx, { font: FONT.replace('12.5', 12.5 * px), textAlign: 'left', textBaseline: 'bottom', globalAlpha: 1 });
+    const unlabelled = bands.filter(band => !draw(band, band.row));
+    for (const band of unlabelled) draw(band, 1 - band.row);
     ctx.restore();
   }
 
