@@ -68,7 +68,7 @@ final class ClientsSummary {
                 .sorted(Comparator.comparingLong(group -> -group.stats().failed()))
                 .map(group -> group.describeFailures(measured) + "; ")
                 .collect(Collectors.joining());
-        return failuresByGroup + outOf(total.failed(), total) + " failed (" + Amounts.percentage(total.errorRate())
+        return failuresByGroup + outOf(total.failed(), total) + " failed (" + Metric.formatPercentage(total.errorRate())
                 + "); " + latency;
     }
 

@@ -68,7 +68,7 @@ final class Headline {
             list = list.add(
                     element("dt").text("Session"),
                     element("dd", style)
-                            .add(StreamTable.link(session.id(), end.at()))
+                            .add(StreamTable.link(session.id(), PlayedSessions.momentOf(session, stored.recording())))
                             .text(text));
         }
         if (troubled.size() > NAMED_SESSIONS_MAX) {
@@ -181,7 +181,7 @@ final class Headline {
                 .text("Result", check -> check.status().toString())
                 .html((check, text) -> HtmlParts.verdictCell(check.passed(), text))
                 .text("Value", RunResult.ExpectationRun::detail);
-        var phases = PhaseTable.of(run);
+        var phases = PhaseTable.withTimes(run);
         var tables = new ArrayList<Element>();
         if (!expectations.rows().isEmpty()) {
             tables.add(HtmlTable.of("Expectations", expectations));

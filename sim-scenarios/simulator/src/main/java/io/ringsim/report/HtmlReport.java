@@ -124,7 +124,7 @@ final class HtmlReport {
                     "Peak utilization",
                     List.of(HtmlTable.of(caption, LoadTables.resources(run.resources())))));
         }
-        sections.add(collapsible("streams", "Streams", List.of(StreamTable.html(run))));
+        sections.add(collapsible("streams", "Streams", List.of(StreamTable.html(stored))));
         sections.add(collapsible("network", "Network", List.of(TrafficTable.of(run.network()))));
         sections.add(collapsible("events", "Events", events()));
         sections.add(collapsible(

@@ -5,6 +5,7 @@ import static io.ringsim.report.Markup.element;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.workload.RequestStats;
@@ -44,7 +45,7 @@ public final class LoadTables {
                 .number(
                         "Error rate",
                         ClientRow::stats,
-                        stats -> qualifyErrors(Amounts.percentage(stats.errorRate()), stats))
+                        stats -> qualifyErrors(Metric.formatPercentage(stats.errorRate()), stats))
                 .html(LoadTables::failureCell)
                 .count("Retries", row -> row.stats().retries());
         if (total.max().isEmpty()) {
@@ -63,7 +64,7 @@ public final class LoadTables {
     /** Returns the report's table of all groups, in which a rule separates the blocks. */
     static Element clients(RunResult.ClientsRun clients) {
         return HtmlTable.of(
-                "By workload, type, consistency level, datacenter, error and phase. Latencies are those of workloads, and include retries and failed requests.",
+                "By workload, type, consistency level, datacenter, error and step. A row after a step has all later requests, also those during other steps. Latencies are those of workloads, and include retries and failed requests.",
                 clients(clients.total(), clients.groups()),
                 row -> row.startsBlock() ? "first" : "");
     }

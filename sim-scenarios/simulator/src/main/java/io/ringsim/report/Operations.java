@@ -24,8 +24,9 @@ final class Operations {
                 .duration("Started", OperationRun::started)
                 .duration("Duration", operation -> operation.ended().minus(operation.started()))
                 .count("Peers", Operations::countPeers)
-                .bytes("Received", operation -> sum(operation, SessionRun::bytesReceived))
-                .bytes("Sent", operation -> sum(operation, SessionRun::bytesSent))
+                .bytes(
+                        "Streamed",
+                        operation -> sum(operation, session -> session.bytesReceived() + session.bytesSent()))
                 .count(
                         "Files",
                         operation -> sum(operation, SessionRun::filesReceived) + sum(operation, SessionRun::filesSent))

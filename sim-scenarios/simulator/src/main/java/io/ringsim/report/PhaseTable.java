@@ -33,11 +33,24 @@ public final class PhaseTable {
 
     /** Returns the table, which has no rows if the run was abandoned. */
     public static DataTable<Row> of(RunResult run) {
+        return table(run, phase -> phase.phase().word());
+    }
+
+    /** Returns the table with the start and the end of the change in its headings, which tell its phases from those of a step. */
+    public static DataTable<Row> withTimes(RunResult run) {
+        return table(run, phase -> switch (phase.phase()) {
+            case BEFORE -> "before " + Amounts.duration(phase.until());
+            case AFTER -> "after " + Amounts.duration(phase.from());
+            case DURING, THROUGHOUT -> phase.phase().word();
+        });
+    }
+
+    private static DataTable<Row> table(RunResult run, Function<PhaseRun, String> heading) {
         List<Row> rows = run.phases().isEmpty() ? List.of() : rows(run);
         var table = DataTable.of(rows).text("", Row::label);
         for (var phase : run.phases()) {
             table = table.number(
-                    phase.phase().word(), row -> row.value.apply(phase).orElse("-"));
+                    heading.apply(phase), row -> row.value.apply(phase).orElse("-"));
         }
         return table.text(" ", Row::note);
     }
@@ -91,7 +104,8 @@ public final class PhaseTable {
         var lastPhase = run.phases().get(run.phases().size() - 1);
         var end = fullest.fullestAtEnd().map(format);
         if (end.isPresent() && !end.equals(lastPhase.fullestDisk().map(format))) {
-            note += "; " + end.get() + " at the end";
+            var node = fullest.fullestAtEnd().orElseThrow().node();
+            note += "; " + (node.equals(fullest.node()) ? "" : node + " has ") + end.get() + " at the end";
         }
         return new Row("Fullest disk", phase -> phase.fullestDisk().map(format), note);
     }

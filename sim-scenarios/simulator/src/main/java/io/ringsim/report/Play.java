@@ -168,6 +168,7 @@ record Play(
      * @param id the name that {@code ringsim trace} takes; empty if the session has none, or none yet
      * @param op the index of the session's operation in {@link Play#operations}, or -1 if there is none
      * @param discarded the bytes that were carried but do not count as progress, because a retry or a failure undid them
+     * @param returned the fraction of the bytes that flows the other way, as in a repair
      * @param reused the part of the progress that earlier sessions have carried
      * @param attempt the number of broken sessions that this one succeeds
      * @param curve the progress, as alternating times and byte counts
@@ -182,6 +183,7 @@ record Play(
             long end,
             long bytes,
             long discarded,
+            double returned,
             long reused,
             int attempt,
             RunEvent.SessionEnded.State state,

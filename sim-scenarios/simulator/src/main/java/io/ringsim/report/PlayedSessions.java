@@ -186,6 +186,16 @@ final class PlayedSessions {
                 .toList();
     }
 
+    /** Returns the time that a link to a session shows: the first retry of a session that has completed, or else its end. */
+    static Duration momentOf(Session session, Recording recording) {
+        var end = session.end().orElseThrow();
+        return recording.messagesOf(session).stream()
+                .filter(message -> message.isRetry() && end.state() == State.COMPLETE)
+                .map(message -> Duration.ofMillis(message.at()))
+                .findFirst()
+                .orElse(end.at());
+    }
+
     private static boolean isBlamed(Session session, List<OperationRun> operations) {
         int index = session.operation();
         return index >= 0
@@ -219,6 +229,7 @@ final class PlayedSessions {
                 end + (state(session) == State.STREAMING ? 1 : 0),
                 totalBytes(session),
                 Math.max(0, carriedBytes(session) + start.bytesReused() - curve.getLast()),
+                (double) Math.min(start.bytesToSend(), start.bytesToReceive()) / Math.max(1, totalBytes(session)),
                 start.bytesReused(),
                 start.attempt(),
                 state(session),

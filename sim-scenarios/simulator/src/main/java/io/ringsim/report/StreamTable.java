@@ -42,8 +42,11 @@ public final class StreamTable {
 
     private StreamTable() {}
 
-    static Element html(RunResult run) {
-        var table = withoutUnusedColumns(table(run));
+    static Element html(StoredRun stored) {
+        var moments = new HashMap<String, Duration>();
+        PlayedSessions.troubled(stored)
+                .forEach(session -> moments.put(session.id(), PlayedSessions.momentOf(session, stored.recording())));
+        var table = withoutUnusedColumns(table(stored.result(), moments));
         return HtmlTable.ofFirstRows(ROWS_MAX, table.rows().size(), "session", "streams.csv", table);
     }
 
@@ -67,7 +70,7 @@ public final class StreamTable {
     }
 
     static String csv(RunResult run) {
-        return Csv.of(table(run));
+        return Csv.of(table(run, Map.of()));
     }
 
     /** Returns the id of each session's successor, by the id of the session. */
@@ -99,11 +102,14 @@ public final class StreamTable {
         return rows;
     }
 
-    private static DataTable<Row> table(RunResult run) {
+    /** Returns the table, in which a session links to its moment, or else to its end. */
+    private static DataTable<Row> table(RunResult run, Map<String, Duration> moments) {
         return DataTable.of(rows(run))
                 .text("Session", Row::id)
                 .csv("id")
-                .html((row, id) -> Markup.element("th").with("scope", "row").add(link(id, row.session.ended())))
+                .html((row, id) -> Markup.element("th")
+                        .with("scope", "row")
+                        .add(link(id, moments.getOrDefault(id, row.session.ended()))))
                 .csv("node", row -> row.session.node())
                 .text("Operation", row -> row.operation.operation() + " " + row.operation.node())
                 .csv("operation", row -> row.operation.operation())
@@ -119,10 +125,9 @@ public final class StreamTable {
                 .duration("Duration", Row::duration)
                 .csv("duration_millis", row -> row.duration().toMillis())
                 .csv("failure_cause", row -> row.session.failure())
-                .bytes("Received", row -> row.session.bytesReceived())
-                .csv("bytes_received")
-                .bytes("Sent", row -> row.session.bytesSent())
-                .csv("bytes_sent")
+                .bytes("Streamed", row -> row.session.bytesReceived() + row.session.bytesSent())
+                .csv("bytes_received", row -> row.session.bytesReceived())
+                .csv("bytes_sent", row -> row.session.bytesSent())
                 .count("Files", row -> row.session.filesReceived() + row.session.filesSent())
                 .csv("files_received", row -> row.session.filesReceived())
                 .csv("files_sent", row -> row.session.filesSent())

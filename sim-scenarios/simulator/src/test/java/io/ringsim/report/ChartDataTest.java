@@ -38,6 +38,34 @@ class ChartDataTest {
     }
 
     @Test
+    void aRowOfSeveralMessagesHasTheTimeOfTheFirstAndNamesThatOfTheLast() {
+        for (int second = 1; second <= 12; second++) {
+            recorder.onEvent(new RunEvent.MessageSent(
+                    Duration.ofSeconds(second),
+                    new NodeId("n1"),
+                    new NodeId("n2"),
+                    "Received",
+                    "p",
+                    0,
+                    0,
+                    0,
+                    "",
+                    "",
+                    0,
+                    0));
+        }
+
+        assertThat(recorder.recording(Duration.ZERO)
+                        .messages()
+                        .values()
+                        .iterator()
+                        .next())
+                .map(row -> row.at() + " " + row.label())
+                .startsWith("1000 Received", "2000 Received")
+                .endsWith("10000 2 \u00d7 Received, the last at 11s", "12000 Received");
+    }
+
+    @Test
     void percentilesIncludeTheFailedRequestsOfEveryLevel() {
         succeed(5, 95);
         timeOut(5, 5);

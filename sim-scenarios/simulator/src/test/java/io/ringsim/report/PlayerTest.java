@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -13,7 +14,9 @@ import io.ringsim.run.RingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -186,6 +189,41 @@ class PlayerTest {
 
         assertThat(tab.errors()).isEmpty();
         assertThat(text(tab, "detail")).contains("n7 did not become NORMAL within 9h");
+    }
+
+    /** Shows the live page of a ring at a time, with 10 requests a second until 10 s. */
+    private Browser showLive(int nodes, Duration now) throws Exception {
+        var record = new RunRecord();
+        var ring = Samples.grown(4, 1, 1, 1).initialNodes().subList(0, nodes);
+        record.onStart(ring);
+        for (int second : new int[] {5, 10}) {
+            record.onEvent(new RunEvent.RequestsCounted(
+                    Duration.ofSeconds(second), 5_000, "shop", "ONE", 50, 0, 0, 2, List.of(), List.of("2000:50")));
+        }
+        var snapshot =
+                new LiveSnapshot(record.snapshot(RunResult.undecided("ring", 1, "", now, ring)), Optional.empty());
+        return show(Files.writeString(folder.resolve("live.html"), snapshot.page()), "", 1_200, "light");
+    }
+
+    @Test
+    void aLivePageKeepsTheLastCountOfRequestsUntilTheNextIsDue() throws Exception {
+        for (long millis : new long[] {10_000, 14_900}) {
+            var tab = showLive(3, Duration.ofMillis(millis));
+
+            assertThat(text(tab, "client-charts")).containsPattern("p99\\W*2ms.*succeeded\\W*10/s");
+            assertThat(tab.evaluate("$charts.plots.get('client-charts')[1].plot.data[1]"))
+                    .allSatisfy(rate -> assertThat(rate.asInt()).isEqualTo(10));
+        }
+        assertThat(text(showLive(3, Duration.ofSeconds(16)), "client-charts")).containsPattern("succeeded\\W*0/s");
+    }
+
+    @Test
+    void aRingOfOneNodeSaysSo() throws Exception {
+        var picture = showLive(1, Duration.ofSeconds(10))
+                .evaluate(
+                        "$picture.pictureOf($run.readRun(JSON.parse(document.getElementById('run').textContent)), [0])");
+
+        assertThat(picture.asText()).contains(">1 node<");
     }
 
     @Test

@@ -41,6 +41,11 @@
   const resumed = $run.readRun({ ...raw, sessions: attempts });
   check('a successor takes over the progress and the total of its predecessor',
     [1500, 3500].map(t => $run.operationSessions(resumed, t).map(s => [$run.progress(s, t), s.bytes])), [[[20, 100]], [[70, 100]]]);
+  const repair = { from: 'a', to: 'b', start: 0, end: 1001, reused: 0, returned: .25, curve: [0, 0, 1000, 100] };
+  check('each end of a two-way session receives its own part', [[null, 'a'], [null, 'b'], ['b', null], ['a', 'c']].map(way => $run.movedBetween(repair, ...way, 1000)), [25, 75, 25, 0]);
+  check('sessions are sorted by number, and those without a name come last', $run.byName(['', 'op1-s10', 'op1-s2'].map(id => ({ id }))).map(s => s.id), ['op1-s2', 'op1-s10', '']);
+  const open = { ...run, end: 1000, sessions: [repair], gossip: [] };
+  check('an open session is still streaming at the edge of the chart', $series.ringCharts(open, { hues: [] })[0].series[0].values.slice(0, 2), [100, 100]);
   const view = { run, side: 500 };
   const places = run.nodes.map((_, i) => $layout.positionOf(run, i, $layout.geometryOf(view)));
   check('a click selects the node at that point', places.map(place => $layout.nodeAt(view, ...place)), [0, 1, 2, 3]);

@@ -86,7 +86,7 @@ final class RunPrinter {
         blocks.add(headline(result));
         result.load().ifPresent(load -> blocks.add(wrapLine("  " + load.describe() + ".", /* indent= */ 2)));
         blocks.add(expectations(result));
-        var phases = PhaseTable.of(result);
+        var phases = isVerbose ? PhaseTable.withTimes(result) : PhaseTable.of(result);
         blocks.add(phases.rows().isEmpty() ? "" : TextTable.of(phases).indent(2));
         var lines = isVerbose ? Answer.of(result) : Answer.briefLinesOf(result, "--verbose");
         blocks.add(lines.stream().map(this::answerLine).collect(Collectors.joining()));

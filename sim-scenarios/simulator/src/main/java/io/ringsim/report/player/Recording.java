@@ -7,6 +7,7 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.ring.NodeId;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,11 +109,20 @@ public record Recording(
     /**
      * One or more consecutive messages of the same kind in a stream session.
      *
-     * @param at the time of the last of them
+     * @param at the time of the first of them
+     * @param lastAt the time of the last of them
      * @param text details to display, such as {@code requests 10 ranges}, or the name of the first file
      */
     public record SessionMessage(
-            long at, NodeId from, String message, int count, long bytes, String text, boolean isRetry, Fate fate) {
+            long at,
+            long lastAt,
+            NodeId from,
+            String message,
+            int count,
+            long bytes,
+            String text,
+            boolean isRetry,
+            Fate fate) {
         /** What a row stands for. */
         public enum Fate {
             SENT,
@@ -124,11 +134,11 @@ public record Recording(
 
         SessionMessage mergeWith(SessionMessage next) {
             return new SessionMessage(
-                    next.at, from, message, count + next.count, bytes + next.bytes, text, isRetry, fate);
+                    at, next.at, from, message, count + next.count, bytes + next.bytes, text, isRetry, fate);
         }
 
         SessionMessage lostAt(long time) {
-            return new SessionMessage(time, from, message, count, bytes, text, isRetry, Fate.LOST);
+            return new SessionMessage(time, time, from, message, count, bytes, text, isRetry, Fate.LOST);
         }
 
         /** Returns whether the messages announce files. */
@@ -147,11 +157,12 @@ public record Recording(
 
         /** Returns the label of the arrow in a diagram. */
         public String label() {
+            var last = lastAt > at ? ", the last at " + Amounts.timestamp(Duration.ofMillis(lastAt)) : "";
             if (isFile()) {
                 var file = text.isEmpty() ? "File" : text;
-                return (count > 1 ? count + " files" : file) + ", " + Amounts.bytes(bytes);
+                return (count > 1 ? count + " files" : file) + ", " + Amounts.bytes(bytes) + last;
             }
-            return (count > 1 ? count + " \u00d7 " : "") + message + (text.isEmpty() ? "" : ": " + text);
+            return (count > 1 ? count + " \u00d7 " : "") + message + (text.isEmpty() ? "" : ": " + text) + last;
         }
     }
 
@@ -162,10 +173,11 @@ public record Recording(
      * A selection of the client requests over time.
      *
      * @param millis the length of each interval
+     * @param until the time until which requests have been counted
      * @param intervals the intervals in which a request ended, in time order
      */
     public record RequestSeries(
-            String name, List<RequestSource> sources, long millis, List<RequestInterval> intervals) {
+            String name, List<RequestSource> sources, long millis, long until, List<RequestInterval> intervals) {
         public RequestSeries {
             sources = List.copyOf(sources);
             intervals = List.copyOf(intervals);

@@ -4,6 +4,8 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.report.player.Recording.RequestSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +36,18 @@ final class RequestIntervals {
 
     private long intervalMillis = 5_000;
 
+    /** For each source, the time of its last event, in milliseconds. */
+    private final Map<RequestSource, Long> countedUntil = new HashMap<>();
+
     /** Adds the requests of an event to the interval that contains the middle of the event's period. */
     void add(RunEvent.RequestsCounted event) {
         // In a long run, an event can cover a period of any length. The intervals grow to about the same length.
         while (event.millis() >= 2 * intervalMillis) {
             doubleIntervalLength();
         }
-        var intervals = intervalsBySource.computeIfAbsent(
-                new RequestSource(event.workload(), event.level()), any -> new TreeMap<>());
+        var source = new RequestSource(event.workload(), event.level());
+        countedUntil.put(source, event.at().toMillis());
+        var intervals = intervalsBySource.computeIfAbsent(source, any -> new TreeMap<>());
         long middle = event.at().toMillis() - (event.millis() + 1) / 2;
         getOrCreateInterval(intervals, middle).add(Counts.of(event));
         if (intervals.size() > INTERVALS_MAX) {
@@ -77,9 +83,13 @@ final class RequestIntervals {
     List<Recording.RequestSeries> series() {
         var series = new ArrayList<Recording.RequestSeries>();
         groupNames()
-                .forEach((group, name) ->
-                        series.add(new Recording.RequestSeries(name, group, intervalMillis, summarize(group))));
+                .forEach((group, name) -> series.add(new Recording.RequestSeries(
+                        name, group, intervalMillis, countedUntil(group), summarize(group))));
         return series;
+    }
+
+    private long countedUntil(List<RequestSource> group) {
+        return Collections.max(group.stream().map(countedUntil::get).toList());
     }
 
     private List<Recording.RequestInterval> summarize(List<RequestSource> group) {

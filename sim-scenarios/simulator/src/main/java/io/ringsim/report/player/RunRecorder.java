@@ -106,6 +106,7 @@ public final class RunRecorder {
         messageLog(Link.of(event))
                 .add(new SessionMessage(
                         at,
+                        /* lastAt= */ at,
                         node,
                         event.message(),
                         /* count= */ StreamableFile.sstableCountOf(event.file()),

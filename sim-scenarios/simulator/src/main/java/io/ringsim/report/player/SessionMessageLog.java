@@ -4,8 +4,8 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.SessionMessage.Fate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The messages of one stream session and the faults on them, condensed for display. Consecutive files are merged into one row, and so are
@@ -14,6 +14,7 @@ import java.util.Optional;
 final class SessionMessageLog {
     private static final int ROWS_PER_DOUBLING = 10;
     private static final int MAX_DOUBLINGS = 20;
+    private static final List<String> MERGED_MESSAGES = List.of("File", "Received");
 
     /** Each message and note, in the order of their events. The run's log bounds their number. */
     private final List<SessionMessage> events = new ArrayList<>();
@@ -31,6 +32,7 @@ final class SessionMessageLog {
         }
         events.add(new SessionMessage(
                 at,
+                /* lastAt= */ at,
                 hit.node(),
                 /* message= */ "",
                 /* count= */ 1,
@@ -55,6 +57,7 @@ final class SessionMessageLog {
         }
         events.add(new SessionMessage(
                 /* at= */ 0,
+                /* lastAt= */ 0,
                 hit.node(),
                 hit.lost(),
                 /* count= */ 1,
@@ -65,52 +68,25 @@ final class SessionMessageLog {
         return events.size() - 1;
     }
 
-    /** Returns the rows so far. Acknowledgements can be out of time order. */
+    /** Returns the rows so far, in the order of their first messages. */
     List<SessionMessage> rows() {
-        var rows = new Rows();
-        events.forEach(rows::add);
-        rows.flushPendingRows();
-        return rows.rows;
-    }
-
-    /** Merges files and acknowledgements into rows. */
-    private static final class Rows {
-        private final List<SessionMessage> rows = new ArrayList<>();
-        private Optional<SessionMessage> pendingFiles = Optional.empty();
-        private Optional<SessionMessage> pendingAcks = Optional.empty();
-
-        void add(SessionMessage message) {
-            switch (message.fate() == Fate.SENT ? message.message() : "") {
-                case "File" -> addFile(message);
-                case "Received" -> addAck(message);
-                default -> {
-                    flushPendingRows();
-                    rows.add(message);
-                }
+        var rows = new ArrayList<SessionMessage>();
+        // For each sender and kind of message, the index of the row that can take the next one.
+        var openRows = new HashMap<String, Integer>();
+        for (var event : events) {
+            var kind = event.from() + " " + event.message();
+            int messagesPerRow = 1 << Math.min(MAX_DOUBLINGS, rows.size() / ROWS_PER_DOUBLING);
+            var open = openRows.get(kind);
+            if (event.fate() != Fate.SENT || !MERGED_MESSAGES.contains(event.message())) {
+                openRows.clear();
+                rows.add(event);
+            } else if (open != null && rows.get(open).count() < messagesPerRow) {
+                rows.set(open, rows.get(open).mergeWith(event));
+            } else {
+                openRows.put(kind, rows.size());
+                rows.add(event);
             }
         }
-
-        private void addFile(SessionMessage file) {
-            int filesPerRow = 1 << Math.min(MAX_DOUBLINGS, rows.size() / ROWS_PER_DOUBLING);
-            boolean startsNewRow = pendingFiles
-                    .filter(row -> row.count() >= filesPerRow || !row.from().equals(file.from()))
-                    .isPresent();
-            if (startsNewRow) {
-                flushPendingRows();
-            }
-            pendingFiles =
-                    Optional.of(pendingFiles.map(row -> row.mergeWith(file)).orElse(file));
-        }
-
-        private void addAck(SessionMessage ack) {
-            pendingAcks = Optional.of(pendingAcks.map(row -> row.mergeWith(ack)).orElse(ack));
-        }
-
-        private void flushPendingRows() {
-            pendingFiles.ifPresent(rows::add);
-            pendingAcks.ifPresent(rows::add);
-            pendingFiles = Optional.empty();
-            pendingAcks = Optional.empty();
-        }
+        return rows;
     }
 }

@@ -45,6 +45,16 @@ export function interpolate(curve, t) {
 /** Returns how much of a session is done, with the bytes that it has reused. */
 export const progress = (session, t) => t < session.start ? 0 : interpolate(session.curve, t);
 export const moved = (session, t) => Math.max(0, interpolate(session.curve, t) - session.reused);
+/** Returns the bytes that a session has moved from one node to another. Either may be null, for any node. */
+export function movedBetween(session, from, to, t) {
+  const isWay = (sender, receiver) => (from ?? sender) === sender && (to ?? receiver) === receiver;
+  const share = (isWay(session.from, session.to) ? 1 - session.returned : 0) + (isWay(session.to, session.from) ? session.returned : 0);
+  return share && share * moved(session, t);
+}
+
+/** Sorts sessions by their names, as the tables do. The open sessions of a live run have no name yet, and come last. */
+export const byName = sessions => sessions.toSorted((a, b) => !a.id - !b.id || a.id.localeCompare(b.id, 'en', { numeric: true }));
+
 export const movedInAll = (run, t) => sum(run.sessions, session => moved(session, t));
 export const running = (run, t) => run.sessions.filter(session => session.start <= t && t < session.end);
 export const activeFaults = (run, t) => run.faults.filter(fault => fault.start <= t && t < fault.end);
@@ -53,8 +63,8 @@ export const isCut = fault => fault.impact === 'partition' || fault.impact === '
 
 export const downAt = (run, t) => new Set(run.downtimes.filter(([, start, end]) => start <= t && t < end).map(([id]) => id));
 
-/** Returns the bytes per second that some sessions have moved in the second before the given time. */
-export const rateOf = (sessions, t) => sum(sessions.filter(s => t < s.end), s => Math.max(0, moved(s, t) - moved(s, t - 1000)));
+/** Returns the bytes that the open sessions have moved from one node to another in the second before the given time. */
+export const rateOf = (sessions, from, to, t) => sum(sessions.filter(s => t < s.end), s => Math.max(0, movedBetween(s, from, to, t) - movedBetween(s, from, to, t - 1000)));
 
 /** Returns the running nodes that have marked the given node DOWN at the given time. */
 export function markedDownBy(run, id, t) {

@@ -16,13 +16,17 @@ const percent = value => `${value}%`;
 /** Returns the charts of latency, throughput and errors for one selection of the requests, which a run without clients lacks. Declared traffic has no latency. */
 export function clientCharts(run, selection, paint) {
   if (!selection) return [];
-  const { millis, intervals } = selection;
+  const { millis, intervals, until } = selection;
+  // Requests are counted at the end of an interval. The curves of a live run stop there, so the legend keeps the last values.
+  const isAwaitingCount = run.live && run.pace !== 'ended' && run.end - until <= millis;
+  const end = isAwaitingCount ? until : run.end;
   const byTime = new Map([[0, null]]);
   intervals.forEach(([start, succeeded, errors, latencies, unchecked], k) => {
-    const seconds = Math.max(1000, Math.min(millis, run.end - start)) / 1000; // the run can end within an interval
+    const seconds = Math.max(1000, Math.min(millis, end - start)) / 1000; // the run can end within an interval
     const interval = { succeeded, errors, latencies, unchecked, seconds };
     byTime.set(start, interval);
-    if (intervals[k + 1]?.[0] !== start + millis) byTime.set(start + millis - 1, interval).set(start + millis, null);
+    if (isAwaitingCount && k === intervals.length - 1) byTime.set(end, interval);
+    else if (intervals[k + 1]?.[0] !== start + millis) byTime.set(start + millis - 1, interval).set(start + millis, null);
   });
   const x = [...byTime.keys()];
   const rates = count => [...byTime.values()].map(one => one ? count(one) / one.seconds : 0);
@@ -120,7 +124,9 @@ export function ringCharts(run, paint) {
     const last = run.sessions.reduce((most, session) => Math.max(most, session.end), first);
     const step = 10000 * Math.max(1, Math.ceil((last - first) / 300 / 10000));
     const x = [...new Set([0, ...Array.from({ length: Math.floor(last / step) - Math.floor(first / step) + 2 }, (_, k) => (Math.floor(first / step) + k) * step), run.end])].sort((a, b) => a - b);
-    const values = x.map(t => t >= run.end ? 0 : (movedInAll(run, t + step) - movedInAll(run, t)) / Math.min(step, run.end - t) * 1000);
+    const mean = (from, to) => (movedInAll(run, to) - movedInAll(run, from)) / (to - from || 1) * 1000;
+    const meanAtEnd = last > run.end ? mean(x.findLast(t => t < run.end) ?? 0, run.end) : 0; // an open session has not stopped
+    const values = x.map(t => t >= run.end ? meanAtEnd : mean(t, Math.min(t + step, run.end)));
     charts.push({ title: 'Streaming', note: `mean per ${duration(step)}`, x, format: bytes => `${size(bytes)}/s`, binary: true, series: [{ label: 'all sessions', colour: paint.hues[0], values, filled: true }] });
   }
   if (run.gossip.some(([, stale]) => stale)) {

@@ -1,5 +1,5 @@
 import { clamp, escape, list, size, sum, timestamp } from './format.js';
-import { downAt, markedDownBy, isGone, moved, rateOf, ringAt, sampleAt } from './run.js';
+import { byName, downAt, markedDownBy, isGone, movedBetween, rateOf, ringAt, sampleAt } from './run.js';
 import { sessionsOf } from './sequence.js';
 import { fill, put } from './page.js';
 
@@ -16,8 +16,8 @@ export function drawTables(run, paint, matrix, nodes) {
 }
 
 function drawMatrix(run, table) {
-  const senders = new Set(run.sessions.map(session => session.from));
-  const receivers = new Set(run.sessions.map(session => session.to));
+  const senders = new Set(run.sessions.flatMap(s => s.returned ? [s.from, s.to] : [s.from]));
+  const receivers = new Set(run.sessions.flatMap(s => s.returned ? [s.from, s.to] : [s.to]));
   const all = run.nodes.map(node => node.id);
   const rows = all.filter(id => senders.has(id)).slice(0, ROWS);
   const columns = all.filter(id => receivers.has(id)).slice(0, COLUMNS);
@@ -25,13 +25,13 @@ function drawMatrix(run, table) {
   const cell = (from, to) => from === to ? '<td class="self"></td>' : `<td data-from="${escape(from)}" data-to="${escape(to)}"></td>`;
   run.peak = Math.max(1, ...rows.flatMap(from => columns.map(to => between(run, from, to, run.end))));
   run.unit = clamp(Math.floor(Math.log2(run.peak) / 10), 0, 5);
-  fill(table, `<caption>Data streamed between nodes, ${UNITS[run.unit]}${more}</caption>`
+  fill(table, `<caption>Data streamed between nodes, without repeats, ${UNITS[run.unit]}${more}</caption>`
     + `<thead><tr><th scope="col">from \\ to</th>${columns.map(id => `<th scope="col">${escape(id)}</th>`).join('')}</tr></thead>`
     + `<tbody>${rows.map(from => `<tr><th scope="row">${escape(from)}</th>${columns.map(to => cell(from, to)).join('')}</tr>`).join('')}</tbody>`);
   table.parentNode.hidden = !rows.length;
 }
 
-const between = (run, from, to, t) => sum(run.sessions.filter(s => s.from === from && s.to === to), s => moved(s, t));
+const between = (run, from, to, t) => sum(run.sessions, s => movedBetween(s, from, to, t));
 
 function drawNodes(run, paint, table) {
   const shown = run.many ? [...new Set([...run.involved, ...run.index.keys()])].map(id => run.nodes[run.index.get(id)]) : run.nodes;
@@ -42,7 +42,7 @@ function drawNodes(run, paint, table) {
       + `<td>${escape(several ? node.place.join(' ') : node.place[1])}</td><td class="state"></td><td class="r load"></td><td class="soft load-time"></td><td class="r received"></td><td class="r sends"></td><td class="r receives"></td><td class="r share"></td><td class="soft share-time"></td><td class="bar-cell"><div class="meter"><i style="background:${paint.hue(run, i)}"></i></div></td></tr>`;
   });
   fill(table, '<caption></caption>'
-    + '<thead><tr><th scope="col">Node</th><th scope="col">Rack</th><th scope="col">State</th><th scope="col" class="r">Load</th><th scope="col">as of</th><th scope="col" class="r received">Received</th><th scope="col" class="r sends">Sending</th><th scope="col" class="r receives">Receiving</th><th scope="col" class="r">Owns</th><th scope="col">as of</th><td class="bar-cell"></td></tr></thead>'
+    + '<thead><tr><th scope="col">Node</th><th scope="col">Rack</th><th scope="col">State</th><th scope="col" class="r">Load</th><th scope="col">as of</th><th scope="col" class="r received" title="The streamed data that has arrived so far. A repeated file counts once.">Net received</th><th scope="col" class="r sends">Sending</th><th scope="col" class="r receives">Receiving</th><th scope="col" class="r">Owns</th><th scope="col">as of</th><td class="bar-cell"></td></tr></thead>'
     + `<tbody>${rows.join('')}</tbody>`);
   run.largest = shown.flatMap(node => node.owns.filter((_, k) => k % 2)).reduce((most, share) => Math.max(most, share), 1e-9);
 }
@@ -78,8 +78,8 @@ export function fillTables(run, t, paint, matrix, nodes) {
     put(state, down ? 'down' : observers.length && !isGone(states[row.dataset.node]) ? `${word}, marked down by ${list(observers)}` : word);
     state.classList.toggle('no', down);
     const [[loadTime, load], [shareTime, share]] = [node.load, node.owns].map(series => isGone(states[row.dataset.node]) ? [] : sampleAt(series, t));
-    const [outbound, inbound] = ['from', 'to'].map(end => run.isUninvolved(node.id) ? [] : run.sessions.filter(s => s[end] === node.id));
-    const [sends, receives, received] = [rateOf(outbound, t), rateOf(inbound, t), sum(inbound, s => moved(s, t))];
+    const own = run.isUninvolved(node.id) ? [] : sessionsOf(run, { node: node.id });
+    const [sends, receives, received] = [rateOf(own, node.id, null, t), rateOf(own, null, node.id, t), sum(own, s => movedBetween(s, null, node.id, t))];
     const texts = [load >= 0 && size(load), load >= 0 && timestamp(loadTime), received && size(received), sends >= 1 && `${size(sends)}/s`,
       receives >= 1 && `${size(receives)}/s`, share && `${(share * 100).toFixed(1)}%`, share && timestamp(shareTime)];
     texts.forEach((text, k) => put(row.cells[3 + k], text || ''));
@@ -97,7 +97,7 @@ export function drawSession(run, chosen, heading, table) {
   if (chosen?.node !== undefined) {
     put(heading, `The sessions of ${chosen.node}`);
     const button = s => `<th scope="row"><button type="button" data-session="${s.place}">${escape(s.id || 'Show')}</button></th>`;
-    fill(table, tableOf('Select a session to list its files.', ['Session', 'From', 'To', 'Size', 'Outcome'], own.map(s => rowOf(s.state === 'failed', [s.from, s.to, size(s.bytes), s.outcome], button(s)))));
+    fill(table, tableOf('Select a session to list its files.', ['Session', 'From', 'To', 'Size', 'Outcome'], byName(own).map(s => rowOf(s.state === 'failed', [s.from, s.to, size(s.bytes), s.outcome], button(s)))));
   } else if (own.length) {
     const [s] = own;
     put(heading, `Session ${s.id && `${s.id}, `}${s.from} → ${s.to}, ${s.outcome}`);
