@@ -118,7 +118,8 @@ final class HtmlReport {
                             BalanceTable.table(stored.initialNodes(), run.nodes()))));
         }
         if (!run.resources().isEmpty()) {
-            var caption = "On the busiest node. Above 100%, the demand exceeded the capacity";
+            var caption =
+                    "The mean of all members, and the peak of the busiest node. Above 100%, the demand exceeded the capacity";
             sections.add(collapsible(
                     "resources",
                     "Peak utilization",

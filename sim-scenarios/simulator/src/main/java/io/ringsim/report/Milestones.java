@@ -236,6 +236,10 @@ final class Milestones {
         var title = Collections.disjoint(senders, receivers)
                 ? Prose.list(senders) + verb + bytes + " to " + Prose.list(receivers)
                 : Prose.list(receivers) + " receive " + bytes + " from other replicas";
+        if (first.stream().anyMatch(session -> PlayedSessions.returnedBytes(session) > 0)) {
+            senders.addAll(receivers);
+            title = Prose.list(senders) + " exchange " + bytes;
+        }
         var prepared = first.getLast().start().at();
         boolean areAllOpen = first.stream().allMatch(session -> PlayedSessions.isOpenAt(session, prepared));
         var at = areAllOpen ? prepared : first.getFirst().start().at();
@@ -278,9 +282,11 @@ final class Milestones {
             var order = successors.containsKey(session.id()) ? Order.BREAK : Order.SESSION_END;
             add(end.at(), order, Tone.FAULT, title, PlayedSessions.describeFailedProgress(session), index);
         } else if (isListed) {
-            var title = end.state() == State.COMPLETE
-                    ? from + " has streamed all " + Amounts.bytes(session.transferredBytes()) + " to " + to
-                    : PlayedSessions.describeOpenAt(session, end.at());
+            var bytes = Amounts.bytes(session.transferredBytes());
+            var completed = PlayedSessions.returnedBytes(session) > 0
+                    ? from + " and " + to + " have exchanged all " + bytes
+                    : from + " has streamed all " + bytes + " to " + to;
+            var title = end.state() == State.COMPLETE ? completed : PlayedSessions.describeOpenAt(session, end.at());
             add(end.at(), Order.SESSION_END, Tone.PLAIN, title, "", index);
         }
     }

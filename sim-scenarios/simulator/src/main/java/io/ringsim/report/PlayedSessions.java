@@ -61,6 +61,11 @@ final class PlayedSessions {
         return sender(session).equals(start.node()) ? start.peer() : start.node();
     }
 
+    /** Returns the bytes that flow from the receiver to the sender, as in a repair. */
+    static long returnedBytes(Session session) {
+        return Math.min(session.start().bytesToSend(), session.start().bytesToReceive());
+    }
+
     static long totalBytes(Session session) {
         return Math.max(session.start().bytesToReceive() + session.start().bytesToSend(), session.transferredBytes());
     }
@@ -229,7 +234,7 @@ final class PlayedSessions {
                 end + (state(session) == State.STREAMING ? 1 : 0),
                 totalBytes(session),
                 Math.max(0, carriedBytes(session) + start.bytesReused() - curve.getLast()),
-                (double) Math.min(start.bytesToSend(), start.bytesToReceive()) / Math.max(1, totalBytes(session)),
+                (double) returnedBytes(session) / Math.max(1, totalBytes(session)),
                 start.bytesReused(),
                 start.attempt(),
                 state(session),
@@ -310,9 +315,14 @@ final class PlayedSessions {
             return "No file was recorded.";
         }
         boolean isCut = listed < session.files().size() || listed >= SessionLog.MAX_FILES_LOGGED;
-        return isCut
-                ? "The first files, and all that were repeated or did not arrive. ringsim trace lists every file."
-                : "The files that had started, as they were when the session ended.";
+        if (isCut) {
+            return "The first files, and all that were repeated or did not arrive. ringsim trace lists every file.";
+        }
+        var end = session.end().get();
+        return "The files that had started, as they were when the session ended."
+                + (end.filesSent() + end.filesReceived() > listed
+                        ? " An entire SSTable is one row here, and the totals count each of its components."
+                        : "");
     }
 
     /** Returns the messages, the faults and the failure of a session, in time order. */

@@ -105,6 +105,15 @@ class MilestonesTest {
     }
 
     @Test
+    void aSessionInBothDirectionsIsAnExchange() {
+        record.onEvent(new RunEvent.OperationStarted(ofSeconds(1), N1, "repair", Optional.empty(), 1));
+        record.onEvent(new RunEvent.SessionPrepared(
+                ofSeconds(2), N1, "repair", "p", new NodeId("n2"), 1, 3072, 1, 1024, 1, 0, 0));
+
+        assertThat(titles()).contains("n1 and n2 exchange 4 KiB");
+    }
+
+    @Test
     void equalFaultsOnSeveralNodesAreOne() {
         fault("crash", Impact.STOPPED, "n1", 1, 5);
         fault("crash", Impact.STOPPED, "n2", 1, 5);

@@ -1,5 +1,5 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { progress } from './run.js';
+import { pairOf, progress } from './run.js';
 
 /** Draws faults, operations and streams on a shared time axis, as SVG. */
 
@@ -148,8 +148,6 @@ function addOperations(lanes) {
 }
 
 /* ---- streams: one row per pair of nodes, filled as bytes arrive ---- */
-
-const pairOf = session => `${session.from} → ${session.to}`;
 
 function addSessions(lanes) {
   const { run } = lanes;

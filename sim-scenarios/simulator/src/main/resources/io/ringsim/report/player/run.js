@@ -52,6 +52,8 @@ export function movedBetween(session, from, to, t) {
   return share && share * moved(session, t);
 }
 
+export const pairOf = session => `${session.from} ${session.returned ? '↔' : '→'} ${session.to}`;
+
 /** Sorts sessions by their names, as the tables do. The open sessions of a live run have no name yet, and come last. */
 export const byName = sessions => sessions.toSorted((a, b) => !a.id - !b.id || a.id.localeCompare(b.id, 'en', { numeric: true }));
 

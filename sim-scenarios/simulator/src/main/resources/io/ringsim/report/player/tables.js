@@ -1,5 +1,5 @@
 import { clamp, escape, list, size, sum, timestamp } from './format.js';
-import { byName, downAt, markedDownBy, isGone, movedBetween, rateOf, ringAt, sampleAt } from './run.js';
+import { byName, downAt, markedDownBy, isGone, movedBetween, pairOf, rateOf, ringAt, sampleAt } from './run.js';
 import { sessionsOf } from './sequence.js';
 import { fill, put } from './page.js';
 
@@ -100,7 +100,7 @@ export function drawSession(run, chosen, heading, table) {
     fill(table, tableOf('Select a session to list its files.', ['Session', 'From', 'To', 'Size', 'Outcome'], byName(own).map(s => rowOf(s.state === 'failed', [s.from, s.to, size(s.bytes), s.outcome], button(s)))));
   } else if (own.length) {
     const [s] = own;
-    put(heading, `Session ${s.id && `${s.id}, `}${s.from} → ${s.to}, ${s.outcome}`);
+    put(heading, `Session ${s.id && `${s.id}, `}${pairOf(s)}, ${s.outcome}`);
     const rows = s.files.map(([sender, name, sequence, sstable, bytes, attempts, outcome, faults]) => rowOf(attempts > 1 || faults, [name, sequence, sstable, sender, size(bytes), attempts, outcome, faults]));
     fill(table, tableOf(s.filesNote, rows.length ? ['Table', 'File', 'SSTable', 'From', 'Size', 'Attempts', 'Outcome', 'Fault'] : [], rows));
   }
