@@ -63,6 +63,7 @@ class ReportPagesTest {
         WARNED("run %grow.yaml --vary model.disk.capacity=150MiB,1TiB"),
         LARGE("run @large-ring.yaml"),
         OUTAGE("run @experiments/datacenter-outage.yaml"),
+        TUTORIAL("run @tutorial/3-clients.yaml"),
         BUG("run @tutorial/6-bug.yaml --seed 11"),
         FAULTS("run @faults.yaml --seed 8 --set model.ring_delay=10s");
 
@@ -503,6 +504,192 @@ class ReportPagesTest {
         assertThat(text("#clock")).isEqualTo("20s");
         assertThat(text("#note")).isEmpty();
         assertThat(evaluate("document.documentElement.dataset.theme")).isEqualTo("dark");
+    }
+
+    /** Starts playback, and waits until it has written the address. */
+    private void playUntilTheAddressChanges() throws Exception {
+        var before = evaluate("location.hash");
+        page().click("play");
+        page().await("location.hash !== '" + before + "'");
+    }
+
+    /** Asserts the address after every write that was scheduled so far, which the page delays by half a second at most. */
+    private void assertPausedAt(String fragment) throws Exception {
+        page().evaluate("new Promise(done => setTimeout(done, 500))");
+        assertThat(evaluate("location.hash")).isEqualTo(fragment);
+        assertThat(text("#play")).contains("Play");
+    }
+
+    private boolean isInView(String selector) throws Exception {
+        return page().evaluate("(({ top, bottom }) => top >= 0 && bottom <= innerHeight)(document.querySelector('"
+                        + selector + "').getBoundingClientRect())")
+                .asBoolean();
+    }
+
+    /** Returns whether the diagram's row of the Retry can be seen. */
+    private boolean showsTheRetry() throws Exception {
+        return page().evaluate("""
+            (row => (({ x, y, width, height }) => row.contains(document.elementFromPoint(x + width / 2, y + height / 2)))
+              (row.querySelector('.hit').getBoundingClientRect()))
+              ([...document.querySelectorAll('#messages .row')].find(row => row.textContent.includes('Retry')))
+            """).asBoolean();
+    }
+
+    private String timeOfTheRetry() throws Exception {
+        for (var line : Files.readAllLines(file(Run.README, "events.ndjson"))) {
+            var event = JSON.readTree(line);
+            if (event.path("message").asText().equals("Retry")) {
+                return Amounts.timestamp(Duration.parse(event.get("at").asText()));
+            }
+        }
+        throw new AssertionError("the run has no Retry");
+    }
+
+    @Test
+    void everyClickOnASessionDuringPlaybackShowsItsRetry() throws Exception {
+        open(Run.README, "#at=0");
+        var link = evaluate("document.querySelector('header a').hash");
+        var retry = timeOfTheRetry();
+
+        for (int i = 0; i < 20; i++) {
+            page().click("play");
+            page().await("document.getElementById('clock').textContent !== '" + retry + "'");
+            // The page delays its writes after the first twenty, so the later clicks meet a scheduled one.
+            page().evaluate("for (let k = 0; k < 2; k++) document.getElementById('choice').onchange()");
+            page().click("header a", 1);
+            page().await("document.getElementById('play').textContent.includes('Play')");
+
+            assertThat(evaluate("location.hash")).as("click %d", i).isEqualTo(link);
+            assertThat(text("#clock")).as("click %d", i).isEqualTo(retry);
+            assertThat(showsTheRetry()).as("click %d", i).isTrue();
+        }
+        assertPausedAt(link);
+
+        page().evaluate("document.getElementById('messages').scrollTop = 1e6");
+        page().click("header a", 1);
+        assertThat(showsTheRetry()).as("after a link to the current address").isTrue();
+    }
+
+    @Test
+    void playbackOverwritesNeitherAnEditedAddressNorBackNorForwardNorASection() throws Exception {
+        open(Run.README, "#at=0");
+        var report = file(Run.README, "report.html").toUri();
+        playUntilTheAddressChanges();
+        page().evaluate("for (let k = 0; k < 25; k++) document.getElementById('choice').onchange()");
+
+        page().enterAddress(URI.create(report + "#at=20s"));
+        page().await("document.getElementById('clock').textContent === '20s'");
+        assertPausedAt("#at=20s");
+
+        page().enterAddress(URI.create(report + "#at=3"));
+        page().await("document.getElementById('clock').textContent === '3s'");
+        playUntilTheAddressChanges();
+        page().traverseHistory(-1);
+        page().await("document.getElementById('clock').textContent === '20s'");
+        assertPausedAt("#at=20s");
+
+        page().enterAddress(URI.create(report + "#streams"));
+        page().await("document.getElementById('streams').open");
+        page().traverseHistory(-1);
+        page().await("location.hash === '#at=20s'");
+        playUntilTheAddressChanges();
+        page().traverseHistory(1);
+        page().await("location.hash === '#streams'");
+        assertPausedAt("#streams");
+    }
+
+    @Test
+    void aLinkKeepsTheThemeAndShowsItsMessageOnAPhone() throws Exception {
+        page().resize(390, 800);
+        try {
+            open(Run.README, "#streams");
+            page().click("theme");
+
+            page().click("#streams a[href='" + evaluate("document.querySelector('header a').hash") + "']", 1);
+
+            assertThat(showsTheRetry()).isTrue();
+            page().reload();
+            assertThat(evaluate("document.documentElement.dataset.theme")).isEqualTo("dark");
+            assertThat(text("#clock")).isEqualTo(timeOfTheRetry());
+        } finally {
+            page().resize(1_280, 800);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OUTAGE", "PLAN"})
+    void aLinkToAMomentBringsTheRingIntoView(Run run) throws Exception {
+        open(run, "#at=70");
+        assertThat(isInView("#ring")).isTrue();
+
+        for (var place : List.of("0", "1e6")) {
+            page().evaluate("scrollTo(0, " + place + ")");
+            assertThat(isInView("#ring")).isFalse();
+            edit("#at=7" + place.length());
+            assertThat(isInView("#ring")).isTrue();
+        }
+    }
+
+    @Test
+    void spaceAndEndScrollAPlanUnlessTheUserIsAtThePlayer() throws Exception {
+        open(Run.PLAN, "");
+        page().evaluate("window.scrolls = 0; addEventListener('scrollend', () => window.scrolls++)");
+
+        page().press(" ", " ");
+        page().await("scrolls > 0");
+        page().evaluate("document.getElementById('ring').scrollIntoView()");
+        page().press("End", "");
+        page().await("document.querySelector('footer').getBoundingClientRect().top < innerHeight");
+        assertThat(text("#clock")).isEqualTo("0s");
+
+        open(Run.PLAN, "#at=1h");
+        page().press("End", "");
+        assertThat(text("#clock")).isNotEqualTo("1h");
+        assertThat(isInView("#ring")).isTrue();
+    }
+
+    /** Returns the cells under a heading, in every table of the page, each after the first cell of its row. */
+    private List<String> cellsUnder(String heading) throws Exception {
+        return strings("[...document.querySelectorAll('thead th')].filter(head => head.textContent === '" + heading
+                + "').flatMap(head => [...head.closest('table').tBodies[0].rows]"
+                + ".map(row => `${row.cells[0].textContent}: ${row.cells[head.cellIndex].textContent}`))");
+    }
+
+    @Test
+    void whatANodeHasReceivedIsOneNumberAndWithoutRepeatsAnotherLabel() throws Exception {
+        var n4 = csv(Run.README, "nodes.csv").getLast();
+        open(Run.README, "#at=" + millis(verdict(Run.README).get("virtualTime")) + "ms");
+
+        assertThat(cellsUnder("Received"))
+                .filteredOn(cell -> cell.contains("n4"))
+                .containsExactly("n4: " + Amounts.bytes(number(n4, "bytes_received")));
+        assertThat(cellsUnder("Net received")).contains("n4: " + Amounts.bytes(number(n4, "load_bytes")));
+    }
+
+    @Test
+    void theHeaderSaysWhenTheChangeEndsAndAnErrorRateHasOneFormat() throws Exception {
+        open(Run.OUTAGE, "");
+
+        assertThat(texts(".glance thead th")).contains("before 50s", "after 2m20s");
+        var phases = texts(".glance .wide:last-child tbody tr:last-child .number");
+        assertThat(cellsUnder("Error rate").reversed().subList(0, 3).reversed())
+                .map(cell -> cell.substring(cell.indexOf(": ") + 2))
+                .isEqualTo(phases);
+    }
+
+    @Test
+    void sessionsAreListedByName() throws Exception {
+        open(Run.README, "#at=0&node=n4");
+
+        assertThat(texts("#choice [value^=s]")).hasSize(6).isSorted();
+        assertThat(texts("#files button")).hasSize(4).isSorted();
+    }
+
+    @Test
+    void aShortOperationBeforeALongOneHasItsLabel() throws Exception {
+        open(Run.TUTORIAL, "#at=0");
+
+        assertThat(strings("$charts.plots.get('client-charts')[0].labels")).contains("bootstrap n5", "decommission n1");
     }
 
     @Test

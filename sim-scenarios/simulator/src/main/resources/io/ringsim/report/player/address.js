@@ -7,6 +7,8 @@ const BURST = 20;
 /** @type {number[]} */
 let writtenAt = [];
 let nextHash = '';
+/** The address that the page has last written or followed. Any other is the user's, and must not be replaced. */
+let ownHash = location.hash;
 let timer = 0;
 
 /**
@@ -21,11 +23,27 @@ export function parseTime(text) {
 }
 
 /**
+ * Calls the listener when the user clicks a link, edits the address or moves in the history, and cancels a delayed write.
+ * Unlike hashchange, popstate comes before the next frame, and also for a link to the current address.
+ * @param {() => void} listener
+ */
+export function onNavigation(listener) {
+  addEventListener('popstate', () => {
+    clearTimeout(timer);
+    timer = 0;
+    ownHash = location.hash;
+    listener();
+  });
+}
+
+export const addressValues = () => new URLSearchParams(location.hash.includes('=') ? location.hash.slice(1) : '');
+
+/**
  * Passes each value of the address to the reader of its key. Returns a note on the values that no reader has accepted.
  * @param {Record<string, (value: string) => unknown>} readers in the order in which they must run
  */
 export function readAddress(readers) {
-  const values = new URLSearchParams(location.hash.includes('=') ? location.hash.slice(1) : '');
+  const values = addressValues();
   const accepted = Object.keys(readers).filter(key => values.has(key) && readers[key](values.get(key) ?? ''));
   const ignored = [...values].filter(([key]) => !accepted.includes(key)).map(([key, value]) => `${key}=${value}`);
   return ignored.length ? `Ignored in the address, because it is not valid for this run: ${ignored.join(', ')}` : '';
@@ -39,8 +57,10 @@ export function writeAddress(values) {
   const pairs = Object.entries(values).flatMap(([key, value]) => value === undefined ? [] : [[key, String(value)]]);
   const flush = () => {
     timer = 0;
+    if (location.hash !== ownHash) return;
     writtenAt = [...writtenAt.filter(at => at > performance.now() - 10000), performance.now()];
     history.replaceState(null, '', nextHash);
+    ownHash = location.hash;
   };
   nextHash = `#${new URLSearchParams(pairs)}`;
   if (timer || nextHash === (location.hash || '#') || location.protocol === 'about:') return;

@@ -1,6 +1,6 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { isGone, movedInAll, progress, readRun, ringAt, operationSessions } from './run.js';
-import { parseTime, readAddress, writeAddress } from './address.js';
+import { byName, isGone, movedBetween, movedInAll, pairOf, progress, readRun, ringAt, operationSessions } from './run.js';
+import { addressValues, onNavigation, parseTime, readAddress, writeAddress } from './address.js';
 import { pagePaint } from './colours.js';
 import { axisOf } from './axis.js';
 import { drawBackground, drawForeground, backgroundKey, legendOf } from './ring.js';
@@ -11,7 +11,7 @@ import { sequenceDiagramOf } from './sequence.js';
 import { drawSession, drawTables, fillTables } from './tables.js';
 import { pictureOf } from './picture.js';
 import { live } from './live.js';
-import { fill, put } from './page.js';
+import { fill, isInView, put, reveal } from './page.js';
 
 /** The player: keeps all views at the same point in time, and handles playback and navigation. */
 
@@ -42,6 +42,8 @@ let filledAt = 0;
 let areTablesVisible = false;
 let messages = [];
 let reached = -2;
+/** Whether the user's last input has scrolled the page with a key. */
+let isPaging = false;
 let drawnSelection = '';
 
 const isBad = milestone => milestone.tone === 'fault' || milestone.tone === 'failure';
@@ -60,7 +62,7 @@ function read() {
   fill($('timeline'), milestones.map((milestone, k) => `<li${isBad(milestone) ? ' class="fault"' : ''}><button type="button" data-milestone="${k}">`
     + `<span>${timestamp(milestone.t)}</span><span>${escape(milestone.title)}</span></button></li>`).join(''));
   $('timeline').style.setProperty('--time', `${Math.max(...milestones.map(milestone => timestamp(milestone.t).length)) * .6 + .4}em`);
-  const pairs = run.sessions.map(s => `<option value="s${s.place}">${escape(`${s.id} ${s.from} → ${s.to}, ${duration(s.start)}`)}</option>`);
+  const pairs = byName(run.sessions).map(s => `<option value="s${s.place}">${escape(`${s.id} ${pairOf(s)}, ${duration(s.start)}`)}</option>`);
   const nodes = run.involved.filter(id => run.sessions.some(s => s.from === id || s.to === id));
   fill($('choice'), pairs.join('') + nodes.map(id => `<option value="n${escape(id)}">all of ${escape(id)}</option>`).join(''));
   $('choice').hidden = !run.sessions.length;
@@ -173,7 +175,7 @@ function showMilestone(k) {
     item.classList.toggle('future', i > k);
     if (i === k) item.firstChild.setAttribute('aria-current', 'step'); else item.firstChild.removeAttribute('aria-current');
   });
-  if (k !== scrolled) {
+  if (k !== scrolled && !(playing && $('timeline').matches(':hover'))) { // an entry must not move away from under a click
     scrolled = k;
     const box = $('timeline').parentNode;
     box.scrollTop = $('timeline').children[k].offsetTop - box.clientHeight / 2;
@@ -185,8 +187,11 @@ function followMessages() {
   if (last === reached) return;
   reached = last;
   messages.forEach(([, row], k) => row.classList.toggle('future', k > last));
-  if (last < 0 || $('messages').matches(':hover')) return;
-  $('messages').scrollTop = 34 + +messages[last][1].dataset.y - $('messages').clientHeight * .6;
+  if (!$('messages').matches(':hover')) scrollToMessage();
+}
+
+function scrollToMessage() {
+  if (reached >= 0) $('messages').scrollTop = 34 + +messages[reached][1].dataset.y - $('messages').clientHeight * .6;
 }
 
 /* ---- playback and navigation ---- */
@@ -231,19 +236,37 @@ function remember() {
   });
 }
 
-/** Shows what the address names. Without a moment, that is the failure, the present of a live run, or the start. */
-function followAddress() {
+/** Opens the section that the address names, and returns whether there is one. */
+function openSection() {
   const section = document.getElementById(location.hash.slice(1));
   if (section?.matches('details')) section.open = true;
-  if (section && paint) return;
-  const isFirst = !paint;
-  if (isFirst) applyTheme();
-  if (isFirst) layOut();
+  return !!section;
+}
+
+/** Follows a link, an edited address, or Back or Forward. Pauses, because playback would replace the address. */
+function navigate() {
+  play(false);
+  if (openSection()) return;
+  followAddress();
+  revealAddress();
+  if (chosenTheme && !addressValues().has('theme')) remember();
+}
+
+/** Scrolls to what the address names. On a narrow page, the messages of a session are far below the ring. */
+function revealAddress() {
+  const values = addressValues();
+  if (!$('note').hidden) reveal($('note'));
+  if (['at', 'node', 'session'].some(key => values.has(key))) reveal(canvas.parentNode);
+  if (chosen?.session !== undefined) $('messages').scrollIntoView({ block: 'nearest' });
+}
+
+/** Shows what the address names. Without a moment, that is the failure, the present of a live run, or the start. */
+function followAddress() {
   const looks = () => JSON.stringify([chartSelection(), chosenTheme]);
   const before = looks();
   let k = run.live || location.hash === '#verdict' ? milestones.length - 1 : run.opensAt ?? 0;
   let t = run.live ? run.end : milestones[k].t;
-  [chosen, chosenTheme] = [null, undefined];
+  chosen = null;
   const note = readAddress({
     at: text => parseTime(text) <= run.end && ([t, k] = [parseTime(text), -1]),
     event: text => {
@@ -263,7 +286,7 @@ function followAddress() {
   }
   play(false);
   show(t, k);
-  if (!isFirst) document.querySelector('.ring').scrollIntoView({ block: 'nearest' });
+  scrollToMessage();
 }
 
 /** Pauses, and seeks to the given time, and to the given milestone of that time. */
@@ -299,10 +322,15 @@ const KEYS = {
   ' ': () => run.pace ? $('live-go').click() : toggle(),
 };
 
+/** These keys scroll the page while neither the ring nor the controls are in view, and then also past the player. */
+const SCROLL_KEYS = [' ', 'Home', 'End'];
+
 function onKey(event) {
-  if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches('select, input:not([type=range])')) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches('select, textarea, input:not([type=range])')) return;
   const act = KEYS[event.key];
   if (!act || event.key === ' ' && event.target.matches('button, a, summary')) return;
+  isPaging = SCROLL_KEYS.includes(event.key) && (isPaging || ![canvas, $('play').closest('.time')].some(isInView));
+  if (isPaging) return;
   event.preventDefault();
   act();
 }
@@ -325,7 +353,7 @@ function onLanes(event) {
 
 function onMatrix(event) {
   const cell = event.target.closest('td[data-from]');
-  const session = cell && run.sessions.findLast(s => s.from === cell.dataset.from && s.to === cell.dataset.to && s.start <= now);
+  const session = cell && run.sessions.findLast(s => movedBetween(s, cell.dataset.from, cell.dataset.to, now));
   if (!session) return;
   choose({ session: session.place });
   $('messages').parentNode.scrollIntoView({ block: 'nearest' });
@@ -370,7 +398,8 @@ function listen() {
   $('lanes').onpointerdown = onLanes;
   canvas.onclick = onRing;
   addEventListener('keydown', onKey);
-  addEventListener('hashchange', followAddress);
+  for (const type of ['pointerdown', 'wheel', 'popstate']) addEventListener(type, () => { isPaging = false; });
+  onNavigation(navigate);
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { if (!chosenTheme) { applyTheme(); layOut(); } });
   new IntersectionObserver(changes => { areTablesVisible = changes.at(-1).isIntersecting; }).observe($('matrix').closest('.more'));
   let width = document.body.clientWidth;
@@ -428,7 +457,12 @@ function start() {
   document.documentElement.classList.add('plays');
   read();
   listen();
+  applyTheme();
+  layOut();
+  openSection();
   followAddress();
+  // After a reload or Back, the browser restores the place that the user had scrolled to.
+  if (!['reload', 'back_forward'].includes(performance.getEntriesByType('navigation')[0]?.type)) revealAddress();
   const playsByItself = !location.hash && run.opensAt === undefined && !matchMedia('(prefers-reduced-motion: reduce)').matches;
   if (raw.live) live(raw, LIVE);
   else if (playsByItself) setTimeout(() => { if (!location.hash && !playing) play(true); }, 900);
