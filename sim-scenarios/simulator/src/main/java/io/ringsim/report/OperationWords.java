@@ -46,6 +46,7 @@ record OperationWords(String start, String end, String noun, String effect) {
             case MOVE -> new OperationWords("%s starts to move to new tokens", "%s has moved", name);
             case DRAIN -> new OperationWords("%s starts to drain", "%s is drained", name);
             case RESTART -> new OperationWords("%s shuts down for a restart", "%s has restarted", name);
+            case START -> new OperationWords("%s is started", "%s has started", name);
             case CLEANUP, REPAIR, REBUILD, FLUSH ->
                 new OperationWords("%s starts a " + name, "%s has finished its " + name, name);
             case null, default -> new OperationWords(name + " %s starts", name + " %s has completed", name);

@@ -114,6 +114,14 @@ class MilestonesTest {
     }
 
     @Test
+    void aStartIsASentence() {
+        record.onEvent(new RunEvent.OperationStarted(ofSeconds(1), N1, "start", Optional.empty(), 1));
+        record.onEvent(new RunEvent.OperationEnded(ofSeconds(2), N1, "start", Outcome.COMPLETED, "", 1));
+
+        assertThat(titles()).containsExactly("n1 is started", "n1 has started");
+    }
+
+    @Test
     void equalFaultsOnSeveralNodesAreOne() {
         fault("crash", Impact.STOPPED, "n1", 1, 5);
         fault("crash", Impact.STOPPED, "n2", 1, 5);
