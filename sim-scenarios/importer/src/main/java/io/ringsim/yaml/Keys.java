@@ -245,7 +245,7 @@ public final class Keys {
             return Optional.empty();
         }
         if (!hasText(scalar)) {
-            problems.error(value.place(), name + " has no value", "use " + name + ": value");
+            problems.error(value.place(), name + " is empty", "enter a value");
             return Optional.empty();
         }
         return Optional.of(scalar.text());
