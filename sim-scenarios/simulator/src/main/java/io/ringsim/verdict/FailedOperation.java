@@ -130,7 +130,7 @@ public record FailedOperation(
     private static String shorten(String reason) {
         return reason.length() <= REASON_LENGTH_MAX
                 ? reason
-                : reason.substring(0, reason.lastIndexOf(' ', REASON_LENGTH_MAX) + 1) + "... (see --verbose)";
+                : reason.substring(0, reason.lastIndexOf(' ', REASON_LENGTH_MAX) + 1) + "...";
     }
 
     @Override
