@@ -15,9 +15,12 @@ import io.ringsim.report.Report;
 import io.ringsim.run.ScenarioRunner;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,10 +48,17 @@ public final class LiveRun {
     /** A duration that never elapses: the target time of a pass that runs to its end, and the timeout of a plain wait. */
     private static final Duration UNBOUNDED = RunListener.NO_PACE;
 
-    private record Checkpoint(String action, PlaygroundScript script, Duration time) {}
+    /**
+     * The session on the other side of a change.
+     *
+     * @param action the change, such as {@code the restart}
+     * @param scenario the scenario of the pass that restores the session
+     * @param time the target time of that pass
+     */
+    private record Checkpoint(String action, PlaygroundScript script, Scenario scenario, Duration time) {}
 
-    /** The number of logged events before a time, which the user has seen. */
-    private record Past(Duration time, long events) {}
+    /** The steps that the user has just added, and the view whose past they must not change. */
+    private record Trial(List<Step> steps, View shown) {}
 
     private final PlaygroundScript initialScript;
 
@@ -65,8 +75,9 @@ public final class LiveRun {
     /** What the user sees. While a new pass catches up, this is still the last view of the previous pass. */
     private View view;
 
-    /** The session as it was before the last restart or removal of a step, unless a step has been added since. */
-    private Optional<Checkpoint> undo = Optional.empty();
+    // The changes that can be undone and redone, the next one first.
+    private final Deque<Checkpoint> undoStack = new ArrayDeque<>();
+    private final Deque<Checkpoint> redoStack = new ArrayDeque<>();
 
     private State state = State.READY;
     private double speed;
@@ -115,7 +126,7 @@ public final class LiveRun {
      * until the command that added the step has replaced the pass. Rethrows the failure if no step is being added.
      */
     private synchronized void refuseAddedStep(Pass pass, RuntimeException failure) {
-        if (pass.pendingStep.isEmpty()) {
+        if (pass.trial.isEmpty()) {
             throw failure;
         }
         pass.refusePendingStep(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
@@ -151,7 +162,8 @@ public final class LiveRun {
      * Adds a step that starts no earlier than the time that the user sees, and blocks until the run is past that time.
      *
      * @param stepYaml a step of a timeline, whose trigger is optional, such as {@code fault: crash, node: n1}
-     * @throws BadInputException if the step is invalid or the ring refuses it; the run is then unchanged
+     * @throws BadInputException if the step is invalid, would change the past, or is refused by the ring; the run is
+     *     then unchanged
      */
     void addStep(String stepYaml) {
         synchronized (commandLock) {
@@ -161,74 +173,101 @@ public final class LiveRun {
 
     private synchronized void addStepOrRollBack(String stepYaml) {
         requireOpen();
-        var previousTime = now();
+        var shown = view;
         var at = nextMillisecond();
-        long shownEvents = currentPass.recorder.countEventsBefore(previousTime);
-        var extendedScript = script.withStep(at, stepYaml, /* startsNow= */ false);
-        var pass = new Pass(
-                extendedScript.openEndedScenario(), at.plus(STEP_ADVANCE), Optional.of(extendedScript.lastStep()));
-        if (extendedScript.lastStep().start() instanceof Step.Relative) {
-            // The step that it follows may be in the past, and it must not change what the user has seen.
-            pass.mustRepeat = Optional.of(new Past(previousTime, shownEvents));
-        }
-        catchUp(pass);
+        var addition = script.add(at, stepYaml, /* startsNow= */ false);
+        var label = addition.steps().isEmpty()
+                ? "the waiting step"
+                : addition.steps().getLast().label();
+        var before = checkpoint(label);
+        var pass = tryOut(addition, at, shown);
         if (pass.hasChangedPast) {
-            extendedScript = script.withStep(at, stepYaml, /* startsNow= */ true);
-            pass = new Pass(
-                    extendedScript.openEndedScenario(), at.plus(STEP_ADVANCE), Optional.of(extendedScript.lastStep()));
-            catchUp(pass);
+            // The step that it follows may be in the past.
+            addition = script.add(at, stepYaml, /* startsNow= */ true);
+            pass = tryOut(addition, at, shown);
         }
-        if (pass.refusal.isPresent()) {
-            // Return to where the user was, by simulating the script without the refused step.
-            catchUp(new Pass(script.openEndedScenario(), previousTime));
-            throw BadInputException.in(
-                    "step",
-                    extendedScript.lastStep().label() + " was refused: " + pass.refusal.get(),
-                    "the step was not added");
+        if (pass.isRefused()) {
+            catchUp(new Pass(before.scenario(), before.time()));
+            var reason = pass.refusal.orElse("it would change what the page has shown, so add it after Restart run");
+            throw BadInputException.in("step", label + " was refused: " + reason, "the step was not added");
         }
 
-        script = extendedScript;
+        script = addition.script();
         if (state == State.READY) {
             state = State.PAUSED;
         }
-        undo = Optional.empty();
+        recordChange(before);
         signalChange();
+    }
+
+    /** Simulates a script with added steps until just after the given time, and returns the pass. */
+    private Pass tryOut(PlaygroundScript.Addition addition, Duration at, View shown) {
+        var pass = new Pass(addition.script().openEndedScenario(), at.plus(STEP_ADVANCE));
+        pass.trial = Optional.of(new Trial(addition.steps(), shown));
+        catchUp(pass);
+        return pass;
     }
 
     /**
      * Removes a step, and blocks until the run without it has reached the time that the user sees. This also reopens a
      * run that has ended.
      *
-     * @param text one of the script's {@linkplain PlaygroundScript#steps steps}
+     * @param text one of the script's {@linkplain PlaygroundScript#steps steps}, or of its waiting steps
      * @throws BadInputException if the step cannot be removed; the run is then unchanged
      */
     void removeStep(String text) {
         synchronized (commandLock) {
             synchronized (this) {
                 var shortened = script.withoutStep(now(), text);
-                undo = Optional.of(new Checkpoint("the removal", script, now()));
-                switchTo(shortened, now());
+                recordChange(checkpoint("the removal of " + text));
+                switchTo(shortened, shortened.openEndedScenario(), now());
             }
         }
     }
 
-    /** Returns to the steps and the time before the last restart or removal. */
+    /** Returns to the steps and the time before the last change. */
     void undo() {
+        restore("undo", undoStack, redoStack);
+    }
+
+    /** Returns to the steps and the time before the last {@link #undo}. */
+    void redo() {
+        restore("redo", redoStack, undoStack);
+    }
+
+    private void restore(String command, Deque<Checkpoint> source, Deque<Checkpoint> opposite) {
         synchronized (commandLock) {
             synchronized (this) {
-                var checkpoint = undo.orElseThrow(() -> BadInputException.in(
-                        "undo", "there is nothing to undo", "only a restart or a removal can be undone"));
-                undo = Optional.empty();
-                switchTo(checkpoint.script(), checkpoint.time());
+                if (source.isEmpty()) {
+                    throw BadInputException.in(command, "there is nothing to " + command, "the run is unchanged");
+                }
+                var restored = source.pop();
+                opposite.push(checkpoint(restored.action()));
+                switchTo(restored.script(), restored.scenario(), restored.time());
             }
         }
     }
 
-    /** Pauses, and blocks until a script has been simulated up to a time. */
-    private void switchTo(PlaygroundScript newScript, Duration time) {
+    private Checkpoint checkpoint(String action) {
+        return new Checkpoint(action, script, currentPass.scenario, currentPass.runsToEnd() ? UNBOUNDED : now());
+    }
+
+    private void recordChange(Checkpoint before) {
+        undoStack.push(before);
+        redoStack.clear();
+    }
+
+    /** Pauses, and blocks until a scenario has been simulated up to a time. Does not wait for a run to its end. */
+    private void switchTo(PlaygroundScript newScript, Scenario scenario, Duration time) {
         script = newScript;
-        state = time.isZero() ? State.READY : State.PAUSED;
-        catchUp(new Pass(script.openEndedScenario(), time));
+        if (time.equals(UNBOUNDED)) {
+            currentPass = new Pass(scenario, time);
+            state = State.ENDING;
+            signalChange();
+        } else {
+            state = time.isZero() ? State.READY : State.PAUSED;
+            catchUp(new Pass(scenario, time));
+        }
     }
 
     /** Makes the pass the current one, and blocks until it has reached its target time. */
@@ -242,11 +281,10 @@ public final class LiveRun {
     void restart() {
         synchronized (commandLock) {
             synchronized (this) {
-                // A second click must not replace what the first has saved.
-                if (undo.isEmpty() || !script.equals(initialScript)) {
-                    undo = Optional.of(new Checkpoint("the restart", script, now()));
+                if (state != State.READY || !script.equals(initialScript)) {
+                    recordChange(checkpoint("the restart"));
+                    switchTo(initialScript, initialScript.openEndedScenario(), Duration.ZERO);
                 }
-                switchTo(initialScript, Duration.ZERO);
             }
         }
     }
@@ -256,16 +294,16 @@ public final class LiveRun {
         synchronized (commandLock) {
             synchronized (this) {
                 requireOpen();
-                currentPass = new Pass(scenarioSoFar(), UNBOUNDED);
-                state = State.ENDING;
-                signalChange();
+                recordChange(checkpoint("the end of the run"));
+                switchTo(script, scenarioSoFar(), UNBOUNDED);
             }
         }
     }
 
     /** Returns the scenario file that replays the session. */
     synchronized String scenarioYaml() {
-        return ScenarioWriter.write(currentPass.runsToEnd() ? currentPass.scenario : scenarioSoFar());
+        return ScenarioWriter.write(currentPass.runsToEnd() ? currentPass.scenario : scenarioSoFar())
+                + script.waitingAsComments();
     }
 
     /** Describes the progress of the current pass towards its target time. Returns an empty string once it is there. */
@@ -332,7 +370,7 @@ public final class LiveRun {
 
     /** Returns the virtual time of the published view, which is the time that the user sees. */
     private Duration now() {
-        return view.run().result().virtualTime();
+        return view.time();
     }
 
     private Duration nextMillisecond() {
@@ -396,7 +434,9 @@ public final class LiveRun {
                 racks,
                 view.requests(),
                 script.steps(),
-                undo.map(Checkpoint::action).orElse(""));
+                script.waiting(),
+                undoStack.isEmpty() ? "" : undoStack.getFirst().action(),
+                redoStack.isEmpty() ? "" : redoStack.getFirst().action());
         return new LiveSnapshot(
                 view.run(), Optional.of(new LiveSnapshot.Control(speed, state, view.idle(), playground)));
     }
@@ -406,23 +446,20 @@ public final class LiveRun {
      * time it has <em>caught up</em>: from then on it publishes frames, and is paced by the wall clock.
      *
      * <p>The simulation thread calls the listener methods. Command threads access a pass only while they hold the monitor
-     * of the {@link LiveRun}, and change it only through {@link #retarget}.
+     * of the {@link LiveRun}, and change a pass that has started only through {@link #retarget}.
      */
     @RealWorld("paces the run by the wall clock; a nested class does not inherit the annotation")
     private final class Pass implements RunListener {
         private final Scenario scenario;
         private final PassRecorder recorder;
 
-        /** The step that the user has just added. The step is pending until this pass has caught up with it. */
-        private Optional<Step> pendingStep;
+        /** The steps that this pass tries out. They are pending until it has caught up. */
+        private Optional<Trial> trial = Optional.empty();
 
         /** The reason why the ring refused the added step; empty if it has not. */
         private Optional<String> refusal = Optional.empty();
 
-        /** The past that this pass must repeat, if its added step could start in it. */
-        private Optional<Past> mustRepeat = Optional.empty();
-
-        /** Whether this pass has not repeated that past. It then counts as refused, and shows nothing. */
+        /** Whether the added steps have changed the past. This pass then counts as refused, and shows nothing. */
         private boolean hasChangedPast;
 
         /** The virtual time that the runner last reported; empty while the ring is being set up. */
@@ -440,14 +477,9 @@ public final class LiveRun {
         private long lastFrameNanos = System.nanoTime();
 
         Pass(Scenario scenario, Duration targetTime) {
-            this(scenario, targetTime, /* addedStep= */ Optional.empty());
-        }
-
-        Pass(Scenario scenario, Duration targetTime, Optional<Step> addedStep) {
             this.scenario = scenario;
             this.recorder = new PassRecorder(scenario);
             this.targetTime = targetTime;
-            this.pendingStep = addedStep;
         }
 
         /** Makes this pass run at full speed again, until it has caught up with a new target time. */
@@ -484,19 +516,28 @@ public final class LiveRun {
         @Override
         public void onEvent(RunEvent event) {
             recorder.onEvent(event);
-            if (event instanceof RunEvent.OperationEnded ended && isRefusalOfPendingStep(ended)) {
-                refusal = Optional.of(ended.reason());
+            if (event instanceof RunEvent.OperationEnded ended && ended.outcome() == Expectation.Outcome.REFUSED) {
+                findPendingStep(ended).ifPresent(step -> refusal = Optional.of(describeRefusal(step, ended.reason())));
             }
         }
 
-        private boolean isRefusalOfPendingStep(RunEvent.OperationEnded ended) {
-            if (ended.outcome() != Expectation.Outcome.REFUSED || pendingStep.isEmpty()) {
-                return false;
-            }
-            var step = pendingStep.get();
-            boolean hasStepStarted =
-                    step.start() instanceof Step.At at && at.time().compareTo(ended.at()) <= 0;
-            return hasStepStarted && step.node().equals(Optional.of(ended.node()));
+        private Optional<Step> findPendingStep(RunEvent.OperationEnded ended) {
+            return trial.stream()
+                    .filter(added -> added.shown().time().compareTo(ended.at()) < 0)
+                    .flatMap(added -> added.steps().stream())
+                    .takeWhile(step -> step.start().earliest().compareTo(ended.at()) <= 0)
+                    .filter(step -> step.node().equals(Optional.of(ended.node())))
+                    .findFirst();
+        }
+
+        /** Returns the ring's reason, unless that calls a crashed node alive, and so advises a decommission. */
+        private String describeRefusal(Step step, String reason) {
+            var node = step.action() instanceof OperatorAction.Replace replace
+                    ? replace.dead()
+                    : step.node().orElseThrow();
+            return reason.contains(" alive") && recorder.isStopped(node)
+                    ? node + " has crashed, so let the run continue until the other nodes have marked it down"
+                    : reason;
         }
 
         @Override
@@ -517,7 +558,7 @@ public final class LiveRun {
             recorder.onProgress(progress);
             synchronized (LiveRun.this) {
                 simulatedTime = Optional.of(time);
-                boolean awaitsResponse = pendingStep.isPresent() && recorder.hasOpenRequests();
+                boolean awaitsResponse = trial.isPresent() && recorder.hasOpenRequests();
                 boolean isFrameReady = time.compareTo(targetTime) >= 0 && !awaitsResponse;
                 if (!isObsolete() && isFrameReady) {
                     publishFrameAndWait(progress);
@@ -554,10 +595,9 @@ public final class LiveRun {
 
         /** Shows a view to the user, unless the added step was refused, and marks this pass as caught up. */
         private void publish(View newView) {
-            hasChangedPast |= mustRepeat
-                    .filter(past -> recorder.countEventsBefore(past.time()) != past.events())
+            hasChangedPast |= trial.map(Trial::shown)
+                    .filter(shown -> !recorder.loggedBefore(shown.time()).equals(shown.past()))
                     .isPresent();
-            mustRepeat = Optional.empty();
             if (!isRefused()) {
                 view = newView;
             }
@@ -565,7 +605,7 @@ public final class LiveRun {
         }
 
         private void markCaughtUp() {
-            pendingStep = Optional.empty();
+            trial = Optional.empty();
             hasCaughtUp = true;
             signalChange();
         }

@@ -138,12 +138,13 @@ public final class LiveServer implements Closeable {
             case "add" -> run.addStep(value);
             case "remove" -> run.removeStep(value);
             case "undo" -> run.undo();
+            case "redo" -> run.redo();
             case "speed" -> run.setSpeed(parseSpeed(command, value));
             default ->
                 throw BadInputException.in(
                         command,
                         "unknown command",
-                        "use pause, go, step, end, restart, undo, speed=60, add=STEP or remove=STEP");
+                        "use pause, go, step, end, restart, undo, redo, speed=60, add=STEP or remove=STEP");
         }
     }
 

@@ -28,12 +28,20 @@ final class PassRecorder {
      *
      * @param events the number of events simulated so far
      * @param idle whether no operation is running and no step is left
+     * @param past the events that were logged before the time of this view
      */
-    record View(StoredRun run, List<StepTrace.Traced> requests, long events, boolean idle) {}
+    record View(StoredRun run, List<StepTrace.Traced> requests, long events, boolean idle, List<RunEvent> past) {
+        Duration time() {
+            return run.result().virtualTime();
+        }
+    }
+
+    /** An event, and the time at which it was logged, which can be later than the event's own time. */
+    private record Logged(Duration time, RunEvent event) {}
 
     private final Scenario scenario;
     private final RunRecord record = new RunRecord();
-    private final List<Duration> loggedTimes = new ArrayList<>();
+    private final List<Logged> log = new ArrayList<>();
     private final Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
 
     // Both are empty until the runner has created the ring.
@@ -57,7 +65,9 @@ final class PassRecorder {
 
     void onEvent(RunEvent event) {
         record.onEvent(event);
-        event.logText().ifPresent(any -> loggedTimes.add(event.at()));
+        event.logText()
+                .ifPresent(
+                        any -> log.add(new Logged(ring.map(RingInspector::now).orElse(event.at()), event)));
         trace.ifPresent(requests -> requests.onEvent(event));
     }
 
@@ -65,9 +75,17 @@ final class PassRecorder {
         record.onStreams(progress.virtualTime(), progress.streams());
     }
 
-    /** Returns the number of logged events before a time. */
-    long countEventsBefore(Duration time) {
-        return loggedTimes.stream().filter(at -> at.compareTo(time) < 0).count();
+    /** Returns the events that were logged before a time, in order. */
+    List<RunEvent> loggedBefore(Duration time) {
+        return log.stream()
+                .filter(logged -> logged.time().compareTo(time) < 0)
+                .map(Logged::event)
+                .toList();
+    }
+
+    /** Returns whether a node exists, and its process does not run. */
+    boolean isStopped(NodeId node) {
+        return ring.orElseThrow().nodes().stream().anyMatch(other -> other.id().equals(node) && !other.isRunning());
     }
 
     /** Returns whether the request of a step still awaits its response. The ring must have been created. */
@@ -106,6 +124,7 @@ final class PassRecorder {
     }
 
     View toView(RunResult result, long events, boolean idle) {
-        return new View(record.snapshot(result), trace.map(StepTrace::requests).orElse(List.of()), events, idle);
+        var requests = trace.map(StepTrace::requests).orElse(List.of());
+        return new View(record.snapshot(result), requests, events, idle, loggedBefore(result.virtualTime()));
     }
 }

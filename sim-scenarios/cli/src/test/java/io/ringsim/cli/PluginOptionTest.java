@@ -9,12 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the jar of {@code examples/scenario-tests}, whose classes are not on the class path. */
-class PluginOptionTest {
+public class PluginOptionTest {
     private static final Path EXAMPLE = Path.of(System.getProperty("ringsim.root", "../.."), "examples/scenario-tests");
     private static final String SCENARIO =
             EXAMPLE.resolve("scenarios/short-partition.yaml").toString();
 
-    private static String buildJar(Path folder) {
+    /** Builds the jar in a folder, and returns its path. */
+    public static String buildJar(Path folder) {
         var classes = folder.resolve("classes").toString();
         var jar = folder.resolve("plugins.jar").toString();
         var sources = EXAMPLE + "/src/main/java/com/example/";

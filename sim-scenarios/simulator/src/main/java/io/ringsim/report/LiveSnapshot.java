@@ -38,10 +38,18 @@ public record LiveSnapshot(StoredRun run, Optional<Control> control) {
      * @param next the name for the next node that the user adds
      * @param racks the datacenter and name of each rack
      * @param steps the steps of the timeline, as a file has them
+     * @param waiting the steps that are not in the timeline yet, because no step brings their node or state
      * @param undo the action that can be undone, such as {@code the restart}; empty if there is none
+     * @param redo the action that can be redone; empty if there is none
      */
     public record Playground(
-            String next, List<List<String>> racks, List<StepTrace.Traced> requests, List<String> steps, String undo) {}
+            String next,
+            List<List<String>> racks,
+            List<StepTrace.Traced> requests,
+            List<String> steps,
+            List<String> waiting,
+            String undo,
+            String redo) {}
 
     /** Returns the HTML page that displays this snapshot and subscribes to later ones. */
     public String page() {

@@ -25,7 +25,7 @@ class LiveSnapshotTest {
                 60,
                 LiveSnapshot.State.PAUSED,
                 false,
-                new LiveSnapshot.Playground("n5", List.of(), List.of(), List.of(), ""));
+                new LiveSnapshot.Playground("n5", List.of(), List.of(), List.of(), List.of(), "", ""));
 
         assertThat(new LiveSnapshot(run, Optional.of(control)).json())
                 .startsWith("{\"live\":true,\"speed\":60,\"pace\":\"paused\",\"idle\":false,\"playground\":");

@@ -11,17 +11,28 @@ const STATE_LABELS = { ready: 'Ready', running: 'Running', paused: 'Paused', end
 const BUTTON_LABELS = { ready: 'Start', running: 'Pause', paused: 'Resume', ending: 'Pause', ended: 'Start' };
 const IDLE = 'No operation is running. Add a step, or end the run.';
 const HINTS = { ready: 'Press Start, or send a request.', ending: 'Running to the end of the scenario at full speed.' };
+const WAITING = 'A step waits until another step brings its node or state.';
+
+/** Returns the nodes that have not left the ring. */
+const presentNodes = run => run.nodes.filter((_, i) => ringAt(run, run.end).states[i] !== 'LEFT');
+
+/** Makes the node that the ring highlights the target of the buttons. */
+export function showTarget(id) {
+  const option = [...$l('live-target').options].find(each => each.value === id);
+  if (option && !option.selected) option.selected = true;
+}
 
 /** Returns the groups of nodes that can be the target of a fault: racks and datacenters. */
 export function groupsOf(run) {
   const groups = new Map();
   const several = new Set(run.places.map(([datacenter]) => datacenter)).size > 1;
-  for (const node of run.nodes) {
+  const nodes = presentNodes(run);
+  for (const node of nodes) {
     const [datacenter, rack] = node.place;
     const names = [`all of ${several ? `${datacenter} ` : ''}${rack}`, ...several ? [`all of ${datacenter}`] : []];
     for (const name of names) groups.set(name, [...groups.get(name) ?? [], node.id]);
   }
-  return [...groups].filter(([, ids]) => ids.length > 1 && ids.length < run.nodes.length);
+  return [...groups].filter(([, ids]) => ids.length > 1 && ids.length < nodes.length);
 }
 
 /** Returns the reason why the fault cannot be applied to these nodes, or an empty string if it can. */
@@ -45,11 +56,11 @@ const STEPS = {
   crash: (run, nodes) => `fault: crash, node: ${quoted(nodes.filter(id => !isDown(run, id, run.end)))}`,
   restart: (run, nodes) => `do: start, node: ${quoted(nodes.filter(id => isDown(run, id, run.end)))}`,
   slow: (run, nodes) => `fault: slow-disk, node: ${quoted(nodes)}, factor: 100`,
-  cut: (run, nodes, others) => `fault: partition, between: ${quoted([nodes, (others.length ? others : run.nodes.map(node => node.id)).filter(id => !nodes.includes(id))])}`,
+  cut: (run, nodes, others) => `fault: partition, between: ${quoted([nodes, (others.length ? others : presentNodes(run).map(node => node.id)).filter(id => !nodes.includes(id))])}`,
   heal: () => 'fault: heal',
 };
 
-/** Subscribes to the server and displays each new snapshot. The page argument is { run, show, choose, toEnd, isInPast }. */
+/** Subscribes to the server and displays each new snapshot. The page argument is { run, show, chosenNode, choose, toEnd, isInPast }. */
 export function live(first, page) {
   let now = first;
   let status = '';
@@ -65,7 +76,8 @@ export function live(first, page) {
   const showStatus = (text, isNote = false) => {
     if (text !== status) isError = !!text && !isNote;
     status = text;
-    const hint = now.pace === 'ended' ? now.reason || 'The run has ended.' : HINTS[now.pace] ?? (now.idle ? IDLE : '');
+    const isWaiting = now.playground?.waiting.length && now.pace !== 'ending';
+    const hint = now.pace === 'ended' ? now.reason || 'The run has ended.' : isWaiting ? WAITING : HINTS[now.pace] ?? (now.idle ? IDLE : '');
     put($l('live-status'), status || (isBusy() && progress) || (unanswered ? 'Simulating…' : hint));
     $l('live-status').classList.toggle('error', isError);
   };
@@ -119,21 +131,26 @@ export function live(first, page) {
     if ($l('live-speed').value !== speed) $l('live-speed').value = speed;
     const run = page.run();
     const option = ([name, ids]) => `<option value="${escape(ids.join(' '))}">${escape(name)}</option>`;
-    const { states } = ringAt(run, run.end);
-    const nodes = run.nodes.filter((_, i) => states[i] !== 'LEFT').map(node => option([node.id, [node.id]])).join('');
+    const nodes = presentNodes(run).map(node => option([node.id, [node.id]])).join('');
     const targets = nodes + groupsOf(run).map(option).join('');
     setOptions($l('live-coordinator'), nodes);
     setOptions($l('live-rack'), state.playground.racks.map((rack, k) => option([rack.join(' '), [k]])).join(''));
-    for (const button of $l('live-bar').querySelectorAll('button:not(#live-again, #live-undo, #live-drop)')) button.disabled = state.pace.startsWith('end');
-    const { steps, undo } = state.playground;
-    fill($l('live-steps'), steps.map(step => `<option value="${escape(step)}">${escape(step.slice(1, -1))}</option>`).reverse().join(''));
-    $l('live-drop').disabled = !steps.length;
-    $l('live-undo').disabled = !undo;
-    $l('live-undo').title = undo && `Undo ${undo}`;
+    for (const button of $l('live-bar').querySelectorAll('button:not(#live-again, #live-undo, #live-redo, #live-drop)')) button.disabled = state.pace.startsWith('end');
+    renderSteps(state.playground);
     $l('live-report').hidden = state.pace !== 'ended';
     requests.draw();
     setOptions($l('live-from'), `<option value="">all other nodes</option>${targets}`);
     if (setOptions($l('live-target'), targets)) page.choose([]);
+    showTarget(page.chosenNode());
+  };
+  const renderSteps = ({ steps, waiting, undo, redo }) => {
+    const rows = [...steps.map(step => [step, step.slice(1, -1)]), ...waiting.map(step => [step, `(waiting) ${step}`])];
+    fill($l('live-steps'), rows.map(([step, text]) => `<option value="${escape(step)}">${escape(text)}</option>`).reverse().join(''));
+    $l('live-drop').disabled = !rows.length;
+    for (const [button, action] of [[$l('live-undo'), undo], [$l('live-redo'), redo]]) {
+      button.disabled = !action;
+      button.title = action && `${button.textContent} ${action}`;
+    }
   };
   /** Keeps the selection if it is still offered. Otherwise says so, and returns true. */
   const setOptions = (select, options) => {
@@ -171,7 +188,12 @@ export function live(first, page) {
   $l('live-save').download = `${first.name}.yaml`;
   $l('live-again').onclick = () => { page.choose([]); send('restart'); };
   $l('live-undo').onclick = () => send('undo');
-  $l('live-drop').onclick = () => send(`remove=${encodeURIComponent($l('live-steps').value)}`);
+  $l('live-redo').onclick = () => send('redo');
+  $l('live-drop').onclick = event => {
+    // The second click of a double click would remove the step that the list selects next.
+    if (event.detail < 2) send(`remove=${encodeURIComponent($l('live-steps').value)}`);
+  };
+  $l('live-steps').onkeydown = event => event.stopPropagation(); // its options take the focus, and Space must not start the run
   $l('live-step').onclick = () => send('step');
   $l('live-end').onclick = () => send('end');
   $l('live-speed').onchange = () => send(`speed=${$l('live-speed').value}`);
