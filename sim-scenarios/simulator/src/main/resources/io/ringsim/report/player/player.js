@@ -10,7 +10,7 @@ import { lanesOf } from './lanes.js';
 import { sequenceDiagramOf } from './sequence.js';
 import { drawSession, drawTables, fillTables } from './tables.js';
 import { pictureOf } from './picture.js';
-import { live } from './live.js';
+import { live, showTarget } from './live.js';
 import { fill, isInView, put, reveal } from './page.js';
 
 /** The player: keeps all views at the same point in time, and handles playback and navigation. */
@@ -105,6 +105,7 @@ function drawMessages() {
 }
 
 function drawRing() {
+  if (run.live) showTarget(chosen?.node);
   if (side < 80) return;
   const ring = ringAt(run, now);
   // A selected node fades the others, which would be the whole ring if the node is not in it.
@@ -363,7 +364,6 @@ function onRing(event) {
   const box = canvas.getBoundingClientRect();
   const i = nodeAt({ run, side }, event.clientX - box.left, event.clientY - box.top);
   choose(i >= 0 && chosen?.node !== run.nodes[i].id ? { node: run.nodes[i].id } : null);
-  if (i >= 0 && run.live) $('live-target').value = run.nodes[i].id;
 }
 
 /** Downloads the ring at the current time as an SVG image. */
@@ -426,6 +426,7 @@ function onUpdate(next) {
 const LIVE = {
   run: () => run,
   show: onUpdate,
+  chosenNode: () => chosen?.node,
   choose: ids => choose(ids.length === 1 ? { node: ids[0] } : null),
   toEnd: () => { if (now < run.end) go(run.end); },
   isInPast: () => now < run.end,
