@@ -78,6 +78,14 @@ class LiveRunTest {
         return steps;
     }
 
+    private Duration timeOf(Class<? extends RunEvent> type) {
+        return events.stream()
+                .filter(type::isInstance)
+                .findFirst()
+                .orElseThrow()
+                .at();
+    }
+
     private List<RunEvent> eventsBefore(long millis) {
         return events.stream().filter(event -> event.at().toMillis() < millis).toList();
     }
@@ -130,6 +138,33 @@ class LiveRunTest {
             assertThat(eventsBefore(now)).as(entry).isEqualTo(past);
             assertThat(steps()).containsAll(before).hasSizeGreaterThan(before.size());
         }
+    }
+
+    @Test
+    void undoReturnsToTheTimeOfTheChangeAndRedoToTheTimeOfTheUndo() throws Exception {
+        start("");
+        var timeOfChange = frame().get("end");
+        run.addStep("fault: crash, node: n1");
+        run.step();
+        var timeOfUndo = frame().get("end");
+
+        run.undo();
+        assertThat(frame().get("end")).isEqualTo(timeOfChange);
+        run.redo();
+        assertThat(frame().get("end")).isEqualTo(timeOfUndo);
+    }
+
+    @Test
+    void theDelayOfAWhenStepFollowsItsCondition() {
+        start("");
+        run.addStep("when: n5 is NORMAL, wait: 20s, fault: pause, node: n1, for: 1s");
+        run.addStep("at: 5s, do: bootstrap, node: n5");
+
+        run.setSpeed(120);
+        run.step();
+
+        assertThat(timeOf(RunEvent.FaultStarted.class))
+                .isGreaterThanOrEqualTo(timeOf(RunEvent.OperationEnded.class).plusSeconds(20));
     }
 
     @Test
