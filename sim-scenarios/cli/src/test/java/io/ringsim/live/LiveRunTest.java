@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.input.BadInputException;
+import io.ringsim.operation.Operation;
 import io.ringsim.run.RingRunner;
+import io.ringsim.verdict.FailedOperation;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -165,6 +167,13 @@ class LiveRunTest {
 
         assertThat(timeOf(RunEvent.FaultStarted.class))
                 .isGreaterThanOrEqualTo(timeOf(RunEvent.OperationEnded.class).plusSeconds(20));
+    }
+
+    @Test
+    void theReasonThatThePageShowsNamesNoOptionOfTheTerminal() {
+        var failure = Operation.Failure.of(Operation.Cause.INVALID_REQUEST, "a long reason ".repeat(20));
+
+        assertThat(FailedOperation.describe(failure)).endsWith("...").doesNotContain("--");
     }
 
     @Test
