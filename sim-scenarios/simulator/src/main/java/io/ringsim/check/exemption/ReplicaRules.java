@@ -555,6 +555,9 @@ public final class ReplicaRules {
         if (!holders.isEmpty() && holders.stream().allMatch(node -> hasDiedSince(write, node))) {
             return Optional.of(Rule.DEAD_REPLICA.because("every replica that acknowledged the write died for good"));
         }
+        if (mayBeLostWithItsOnlyCopy(write)) {
+            return Optional.of(Rule.DEAD_REPLICA.because("a replica died for good, and may have had the only copy"));
+        }
         var replicas = allReplicasOfRun(write);
         if (!holders.isEmpty() && Collections.disjoint(holders, replicas)) {
             return protocol.excuseWriteOnStaleView(this, write, replicas.get(0));
@@ -572,6 +575,15 @@ public final class ReplicaRules {
         }
         lost = lost.or(() -> displacedHolder(write, holders));
         return lost.isEmpty() && alters.isLoweredSince(write) ? Optional.of(alters.exemption(write.partition())) : lost;
+    }
+
+    /** Returns whether no replica has a write that one unknown replica acknowledged, as in a batch, and one has died. */
+    private boolean mayBeLostWithItsOnlyCopy(AcknowledgedWrite write) {
+        boolean needsOneReplica = write.level() == ConsistencyLevel.ONE || write.level() == ConsistencyLevel.LOCAL_ONE;
+        return needsOneReplica
+                && write.acknowledgedBy().isEmpty()
+                && write.sentTo().stream().anyMatch(node -> hasDiedSince(write, node))
+                && !write.isOnReplica(history);
     }
 
     /** Excuses a write whose replicas were all displaced by a bootstrap without consistent range movement. */
