@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +56,12 @@ final class Compactions {
      */
     private final List<CompactionTask> pausedTasks = new ArrayList<>();
 
+    /**
+     * The rewrites that wait for their SSTables to be idle. No automatic compaction starts meanwhile, because on a busy table
+     * they overlap, and the wait would never end.
+     */
+    private final AtomicInteger waitingRewrites = new AtomicInteger();
+
     private volatile boolean closed;
 
     Compactions(TableStore store, TableContext context) {
@@ -87,6 +94,7 @@ final class Compactions {
 
     private boolean mayCompactAutomatically() {
         return context.currentCompaction().automatic()
+                && waitingRewrites.get() == 0
                 && store.quarantineCause().isEmpty();
     }
 
@@ -219,7 +227,17 @@ final class Compactions {
     }
 
     private void rewriteLater(Scope scope, Io.Outcome<? super Long> outcome) {
-        var retry = Io.Outcome.of(waited -> rewrite(scope, outcome), outcome::failed);
+        waitingRewrites.incrementAndGet();
+        Io.Outcome<Boolean> retry = Io.Outcome.of(
+                waited -> {
+                    rewrite(scope, outcome);
+                    waitingRewrites.decrementAndGet();
+                    maybeStart();
+                },
+                reason -> {
+                    waitingRewrites.decrementAndGet();
+                    outcome.failed(reason);
+                });
         context.io().runAfter(REWRITE_RETRY_DELAY, Io.TaskQueue.COMPACTION, () -> true, retry);
     }
 
