@@ -76,11 +76,26 @@ public final class ReadRules {
         openGaps.forEach(gap -> firstGapByOwner.putIfAbsent(gap.owner(), gap));
         int affectedCopyCount = firstGapByOwner.size();
         boolean isRestored = affectedCopyCount == 1 && isRepaired(write, openGaps.get(openGaps.size() - 1), began);
-        if (affectedCopyCount == 0 || affectedCopyCount < overlap.replicas() || isRestored) {
+        boolean isGuaranteed = affectedCopyCount == 0
+                || (affectedCopyCount < overlap.replicas()
+                        && !isAlteredWithoutMajority(write, openGaps.getLast(), affectedCopyCount));
+        if (isGuaranteed || isRestored) {
             return Optional.empty();
         }
         return Optional.of(
                 List.copyOf(firstGapByOwner.values()).get(affectedCopyCount - 1).exemption());
+    }
+
+    /**
+     * Returns whether the replication changed after gaps had taken half of a write's copies. A quorum of an even factor still
+     * reads such a write, but a change keeps only the writes of a majority.
+     */
+    private boolean isAlteredWithoutMajority(AcknowledgedWrite write, Gaps.Gap lastGap, int lostCopyCount) {
+        var partition = write.partition();
+        int factor = rings.replications()
+                .strategyAt(partition.table().keyspace(), lastGap.at())
+                .replicationFactor(rings.latestRing());
+        return 2 * lostCopyCount >= factor && alters.isAlteredSince(partition, lastGap.at());
     }
 
     /** Returns whether a replica that had a write may no longer have it, or the key may have other replicas. */
