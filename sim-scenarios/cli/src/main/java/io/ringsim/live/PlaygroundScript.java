@@ -40,9 +40,10 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
     private static final YamlPath WITH = YamlPath.of("with");
     private static final YamlPath WHEN = YamlPath.of("when");
 
-    /** Matches the errors of the scenario reader that a further step can resolve. */
+    /** Matches the errors of the scenario reader that a further step can resolve. PlaygroundScriptTest has each of them. */
     private static final Pattern MISSING_STEP = Pattern.compile("unknown node .*|.*no step (?!is named).*");
 
+    private static final String REMOVE_DEPENDENT = "remove that step first";
     private static final Duration LONGEST_SESSION = Duration.ofDays(365);
 
     /** Effectively no limit. */
@@ -97,9 +98,11 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
         try {
             extended = append(now, entry, startsNow);
         } catch (BadInputException invalid) {
-            requireNone(invalid.problems().stream()
-                    .filter(problem -> !mayWait(entry, problem))
-                    .findFirst());
+            for (var problem : invalid.problems()) {
+                if (!mayWait(entry, problem)) {
+                    throw BadInputException.in("step", problem.what(), problem.remedy(), invalid);
+                }
+            }
             var longer = new ArrayList<>(waiting);
             longer.add(text.strip());
             return new Addition(new PlaygroundScript(scenario, longer), List.of());
@@ -107,13 +110,6 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
         var added = extended.scenario.timeline().subList(steps.size(), extended.steps.size());
         var start = Collections.max(List.of(now, added.getFirst().start().earliest()));
         return new Addition(extended.withReadySteps(start), added);
-    }
-
-    private static void requireNone(Optional<Problem> problem) {
-        if (problem.isPresent()) {
-            throw BadInputException.in(
-                    "step", problem.get().what(), problem.get().remedy());
-        }
     }
 
     /** Returns the entry's {@code at} if it is before a time. No step of an entry starts before its {@code at}. */
@@ -146,10 +142,12 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
             try {
                 extended = withoutWaiting(text).append(start, timely, /* startsNow= */ true);
             } catch (BadInputException invalid) {
-                requireNone(invalid.problems().stream()
-                        .filter(problem -> !needsStep(problem))
-                        .map(problem -> problem.withWording(problem.what(), "first remove the waiting step " + text))
-                        .findFirst());
+                for (var problem : invalid.problems()) {
+                    if (!needsStep(problem)) {
+                        throw BadInputException.in(
+                                "step", problem.what(), "first remove the waiting step " + text, invalid);
+                    }
+                }
                 continue;
             }
             return extended.withReadySteps(start);
@@ -188,7 +186,7 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
     }
 
     private static Yaml.Mapping parse(String text) {
-        var line = text.strip().replaceFirst("^-\\s+", "");
+        var line = text.strip().replaceFirst("^-\\h+", "");
         var problems = new Problems();
         var parsed = Yaml.read(Source.of("step", line.startsWith("{") ? line : "{ " + line + "\n }"), problems);
         problems.throwIfAny();
@@ -213,7 +211,7 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
         }
         var timeline = scenario.timeline();
         if (index + 1 < timeline.size() && followsPrevious(timeline.get(index + 1))) {
-            throw neededByStep(index + 1);
+            throw BadInputException.in("step", describeDependent(index + 1), REMOVE_DEPENDENT);
         }
         int first = firstMarkerOf(index);
         try {
@@ -222,10 +220,11 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
             // The script was valid, so the part that has the error depends on the removed step.
             var path = invalid.problems().getFirst().path();
             if (path.size() > 1 && path.getFirst().equals("timeline")) {
-                int dependent = Integer.parseInt(path.get(1));
-                throw neededByStep(dependent < first ? dependent : dependent + index + 1 - first);
+                int shifted = Integer.parseInt(path.get(1));
+                int dependent = shifted < first ? shifted : shifted + index + 1 - first;
+                throw BadInputException.in("step", describeDependent(dependent), REMOVE_DEPENDENT, invalid);
             }
-            throw path.isEmpty() ? invalid : neededBySection(path);
+            throw path.isEmpty() ? invalid : neededBySection(path, invalid);
         }
     }
 
@@ -240,18 +239,20 @@ record PlaygroundScript(Scenario scenario, List<String> steps, List<String> wait
         return hasMarker ? firstMarkerOf(index - 1) : index;
     }
 
-    private BadInputException neededByStep(int index) {
-        return BadInputException.in(
-                "step", "the step " + steps.get(index) + " depends on this one", "remove that step first");
+    private String describeDependent(int index) {
+        return "the step " + steps.get(index) + " depends on this one";
     }
 
-    private BadInputException neededBySection(List<String> path) {
+    private BadInputException neededBySection(List<String> path, BadInputException cause) {
         var section = path.getFirst();
         var dependent = section.equals("expect")
                 ? "the expectation " + Expectations.format(scenario.expect().get(Integer.parseInt(path.get(1))))
                 : String.join(".", path);
         return BadInputException.in(
-                "step", dependent + " depends on this step", "remove it from " + section + ": in the scenario file");
+                "step",
+                dependent + " depends on this step",
+                "remove it from " + section + ": in the scenario file",
+                cause);
     }
 
     private static boolean followsPrevious(Step step) {
