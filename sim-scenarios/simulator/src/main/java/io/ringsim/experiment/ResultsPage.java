@@ -144,7 +144,7 @@ public final class ResultsPage {
                 first -> reportUri(finding.scenario(), first.seeds().get(0)));
         var paragraphs = new ArrayList<Element>();
         paragraphs.add(element("p").text(finding.text()));
-        finding.advice().forEach(advice -> paragraphs.add(element("p").text(advice)));
+        finding.advice().ifPresent(advice -> paragraphs.add(element("p").text(advice)));
         for (String command : failure.map(ScenarioResult.Failure::commands).orElse(List.of())) {
             paragraphs.add(element("p").add(HtmlParts.command(command)));
         }

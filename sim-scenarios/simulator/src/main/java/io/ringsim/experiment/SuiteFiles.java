@@ -108,7 +108,7 @@ public final class SuiteFiles {
                     .orElse("");
             text.append(
                     "### " + escapeMarkdown(finding.heading()) + "\n\n" + (finding.text() + replay).indent(4) + "\n");
-            finding.advice().forEach(advice -> text.append(escapeMarkdown(advice) + "\n\n"));
+            finding.advice().ifPresent(advice -> text.append(escapeMarkdown(advice) + "\n\n"));
         }
         return text.append(markdownTable(table)).toString();
     }

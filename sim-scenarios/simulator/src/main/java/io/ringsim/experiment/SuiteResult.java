@@ -38,10 +38,9 @@ public record SuiteResult(
     /** A failure or the regressions of a scenario, in the words that the terminal, the summary and the page share. */
     public record Finding(
             ScenarioResult scenario, String heading, String text, Optional<ScenarioResult.Failure> failure) {
-        /** Returns the sentences that say how to overcome the failure. */
-        public List<String> advice() {
-            return failure.flatMap(ScenarioResult.Failure::remedy).map(remedy -> "Remedy: " + remedy).stream()
-                    .toList();
+        /** Returns the sentence that says how to overcome the failure. */
+        public Optional<String> advice() {
+            return failure.flatMap(ScenarioResult.Failure::remedy).map(remedy -> "Remedy: " + remedy);
         }
     }
 

@@ -198,7 +198,7 @@ final class ResultsPrinter {
             if (failureCount <= FAILURES_SHOWN) {
                 out.print(isSearch ? "" : "\n");
                 printHeadline(heading + ", " + finding.text() + formatOtherVariants(alike));
-                finding.advice().forEach(advice -> printHeadline("  " + advice));
+                finding.advice().ifPresent(advice -> printHeadline("  " + advice));
                 out.print(String.join("\n", failure.get().commands()).indent(2));
                 failure.get().otherSeeds().ifPresent(seeds -> out.print(seeds.indent(2)));
             }
