@@ -52,10 +52,8 @@ final class Headline {
     /** Returns the remedies, the sessions that failed or retried a file, and the commands that repeat and explain the run. */
     private static Element nextSteps(StoredRun stored) {
         // The remedy of a simulation changes its scenario, which the user of a plan has not written.
-        var list = answerList(
-                stored.plan().isPresent()
-                        ? List.of()
-                        : Advice.of(stored.result()).remedies());
+        var remedies = Advice.of(stored.result()).remedies();
+        var list = answerList(stored, stored.plan().isPresent() ? List.of() : remedies);
         var troubled = PlayedSessions.troubled(stored);
         var successors = StreamTable.successors(stored.result());
         boolean hasPassed = stored.result().outcome() == RunResult.Verdict.PASSED;
@@ -138,7 +136,7 @@ final class Headline {
         lines.addAll(Advice.of(run).caveats());
         return panel.add(keyFacts(stored), nextSteps)
                 .add(element("div", "glance").add(overviewTables(run)))
-                .add(answerList(lines));
+                .add(answerList(stored, lines));
     }
 
     private static Element verdictPanel(String cssClass, String sign, String title) {
@@ -192,12 +190,20 @@ final class Headline {
         return tables;
     }
 
-    /** Returns the lines of an {@link Answer} or of {@link Advice} as a description list. */
-    static Element answerList(List<Answer.Line> lines) {
+    /**
+     * Returns the lines of an {@link Answer} or of {@link Advice} as a description list. A label that a plan uses for its
+     * own value is qualified.
+     */
+    static Element answerList(StoredRun stored, List<Answer.Line> lines) {
+        var labelsOfPlan = stored.plan().stream()
+                .flatMap(plan -> plan.details(stored.result()).stream())
+                .map(PlanSummary.Section::title)
+                .toList();
         var list = element("dl", "answer");
         for (var line : lines) {
             var text = element("dd", line.isWarning() ? "warning" : "").text(line.markedText());
-            list = list.add(element("dt").text(line.label()), text);
+            var label = line.label() + (labelsOfPlan.contains(line.label()) ? " (simulation)" : "");
+            list = list.add(element("dt").text(label), text);
         }
         return list;
     }

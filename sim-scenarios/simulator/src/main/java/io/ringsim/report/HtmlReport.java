@@ -129,7 +129,9 @@ final class HtmlReport {
         sections.add(collapsible("network", "Network", List.of(TrafficTable.of(run.network()))));
         sections.add(collapsible("events", "Events", events()));
         sections.add(collapsible(
-                "identity", "Run details", List.of(Headline.answerList(Answer.of(run)), Headline.runDetails(stored))));
+                "identity",
+                "Run details",
+                List.of(Headline.answerList(stored, Answer.of(run)), Headline.runDetails(stored))));
         return sections;
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param toDecide the missing inputs that would resolve the doubts
  * @param duration the low, likely and high duration, and the share of entire SSTables; empty if the change fails
  * @param table the steps of a sequence, or the streams of a single operation, with their total; may be empty
- * @param effects the limiting setting, the cleanup, the balance, the disk space, the availability and the files read
+ * @param effects the limiting setting, the cleanup, the ownership, the disk space, the availability and the files read
  * @param replacesUtilization whether the simulated utilization is misleading, so that reports must omit it
  * @param runbook the instructions for the change or, if that fails, for its remedy; may be empty
  */

@@ -178,7 +178,7 @@ final class PlanPrinter {
             sections.add(new Section("Limit", describeLimit()));
             forecast.samples().ifPresent(samples -> sections.add(new Section("Samples", describeSamples(samples))));
             sections.add(new Section("Cleanup", describeCleanup()));
-            sections.add(new Section("Balance", describeBalance()));
+            sections.add(new Section("Ownership", describeOwnership()));
             if (isSingleOperation()) {
                 var disk = forecast.plans().get(0).facts().fullestDisk();
                 sections.add(new Section(
@@ -225,7 +225,8 @@ final class PlanPrinter {
                 .collect(Collectors.joining());
         int nodesBefore = forecast.before().ring().nodes().size();
         int nodesAfter = forecast.after().ring().nodes().size();
-        return "Plan: " + subject + separator + "ring: " + nodesBefore + " -> " + nodesAfter + " nodes" + keyspaces;
+        return "Plan: " + subject + separator + "ring: " + nodesBefore + " -> " + Amounts.count(nodesAfter, "node")
+                + keyspaces;
     }
 
     private String paintVerdict(PlanVerdict verdict) {
@@ -373,7 +374,7 @@ final class PlanPrinter {
                 .reduce((first, second) -> first + "; " + second);
     }
 
-    private List<String> describeBalance() {
+    private List<String> describeOwnership() {
         var balancesBefore = forecast.before().balance();
         var lines = new ArrayList<String>();
         for (Balance after : forecast.after().balance()) {

@@ -8,12 +8,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,6 +62,22 @@ class PlanCommandTest {
                         .minusSeconds(13))
                 .isBetween(Duration.ofSeconds(53), Duration.ofSeconds(58));
         assertThat(ran.json().get("limitedBy").asText()).contains("stream throttle of 127.0.9.1 at 2 MiB/s");
+    }
+
+    @Test
+    void theHeadlineCountsALastNodeInTheSingular(@TempDir Path folder) throws IOException {
+        var ring = Files.writeString(folder.resolve("pair.yaml"), """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 2, num_tokens: 4 } } }
+                keyspaces:
+                  shop:
+                    replication: { class: SimpleStrategy, replication_factor: 1 }
+                    tables: { orders: { data_per_node: 1MiB } }
+                """);
+
+        var ran = CommandResult.with("plan", "decommission", "--ring", ring.toString(), "--node", "n2");
+
+        assertThat(ran.out()).as(ran.err()).contains("ring: 2 -> 1 node, shop");
     }
 
     @Test
@@ -234,7 +253,7 @@ class PlanCommandTest {
                     assertThat(ran.out())
                             .startsWith("Verdict: will work")
                             .contains("Duration")
-                            .contains("Balance");
+                            .contains("Ownership");
                 });
     }
 

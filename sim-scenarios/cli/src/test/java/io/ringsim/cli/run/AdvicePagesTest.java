@@ -3,6 +3,7 @@ package io.ringsim.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.report.Browser;
 import java.io.IOException;
@@ -198,7 +199,7 @@ class AdvicePagesTest {
     }
 
     @Test
-    void soDoesTheComparisonOfStoredResults() throws Exception {
+    void theComparisonOfStoredResultsShowsEverythingThatTheTerminalPrints() throws Exception {
         open(Command.SUITE);
         String stored = out(Command.SUITE).toString();
         var rebuilt = folder.resolve("comparison.html");
@@ -285,6 +286,24 @@ class AdvicePagesTest {
                         .toList());
         assertThat(evaluate("[...document.querySelectorAll('.copy')].filter(one => one.innerText === 'Copied').length"))
                 .isEqualTo("1");
+    }
+
+    private List<String> labels(String selector) throws IOException, InterruptedException {
+        return page().evaluate("[...document.querySelectorAll('" + selector + "')].map(each => each.textContent)")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    @Test
+    void aPlanSharesNoLabelWithItsTableOrItsSimulation() throws Exception {
+        open(Command.PLAN);
+
+        assertThat(labels("header dt"))
+                .contains("Duration", "Ownership", "Peak range")
+                .doesNotContainAnyElementsOf(labels("header th, #simulation dt, #identity dt"));
+        assertThat(labels("header th")).contains("Balance");
+        assertThat(labels("#identity dt")).contains("Duration (simulation)", "Peak range (simulation)");
     }
 
     @Test
