@@ -2,19 +2,26 @@ package io.ringsim.experiment;
 
 import io.ringsim.file.Variant;
 import io.ringsim.history.RunResult;
+import io.ringsim.input.Problem;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A variant and the directory that holds its runs.
  *
  * @param file the path of the scenario file, or the name of a built-in scenario
  * @param command the shell command that runs the variant, without a seed
+ * @param inputWarnings the warnings that were printed when the file was read
  */
-public record VariantFolder(String file, Variant variant, SeedRange seeds, Path path, String command) {
+public record VariantFolder(
+        String file, Variant variant, SeedRange seeds, Path path, String command, List<Problem> inputWarnings) {
     /** Returns the scenario's name, which is unique within one command. */
     public String name() {
         return scenario().name();
@@ -32,6 +39,19 @@ public record VariantFolder(String file, Variant variant, SeedRange seeds, Path 
     /** Returns the run folder of a seed, which may not exist. */
     public Path runFolder(long seed) {
         return path.resolve(Long.toString(seed));
+    }
+
+    /** Returns a result that also has the warnings about its input, except those that the run has repeated. */
+    public RunResult withInputWarnings(RunResult result) {
+        var warnings = new ArrayList<>(result.warnings());
+        for (var problem : inputWarnings) {
+            var message = problem.file() + ": " + problem.what();
+            if (warnings.stream().noneMatch(known -> message.contains(known.message()))) {
+                warnings.add(Warning.of(WarningKind.UNCERTAIN_INPUT, message, problem.remedy())
+                        .withSubject(message));
+            }
+        }
+        return result.withWarnings(warnings);
     }
 
     /** Returns whether the run has a run folder with a report. */

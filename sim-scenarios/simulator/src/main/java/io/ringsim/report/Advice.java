@@ -17,6 +17,9 @@ import java.util.Optional;
  * @param caveats the warnings and the limits of the model; they follow the {@link Answer}
  */
 public record Advice(List<Line> remedies, List<Line> caveats) {
+    private static final List<WarningKind> VALIDATION_KINDS =
+            List.of(WarningKind.IDLE_PLUGIN, WarningKind.UNCERTAIN_INPUT);
+
     public static Advice of(RunResult run) {
         var remedy = run.failure().flatMap(any -> run.remedy()).map(text -> Line.info("Remedy", text));
         var caveats = new ArrayList<Line>();
@@ -28,8 +31,8 @@ public record Advice(List<Line> remedies, List<Line> caveats) {
     /** Returns the warnings that the terminal has printed before the run, when it validated the scenario. */
     static List<Line> ofValidation(RunResult run) {
         return run.warnings().stream()
-                .filter(warning -> warning.kind() == WarningKind.IDLE_PLUGIN)
-                .map(warning -> Line.warning("Risk", warning.toString()))
+                .filter(warning -> VALIDATION_KINDS.contains(warning.kind()))
+                .map(warning -> Line.warning("Input", warning.toString()))
                 .toList();
     }
 
@@ -39,7 +42,7 @@ public record Advice(List<Line> remedies, List<Line> caveats) {
                 Answer.longestOverload(run).map(overload -> overload.resource().label());
         return run.warnings().stream()
                 .filter(warning -> switch (warning.kind()) {
-                    case LOST_WRITES, MINORITY_WRITES, FULL_DISK, IDLE_PLUGIN -> false;
+                    case LOST_WRITES, MINORITY_WRITES, FULL_DISK -> false;
                     case INCOMPLETE_READS, ASSUMED_CLIENTS -> false;
                     case NO_SPACE ->
                         run.failedOperation()
@@ -49,7 +52,7 @@ public record Advice(List<Line> remedies, List<Line> caveats) {
                     case FAILED_REQUESTS -> run.worstMinute().isEmpty();
                     case OVERLOAD -> !shownResource.equals(Optional.of(warning.subject()));
                     case HIGH_UTILIZATION -> shownResource.isEmpty();
-                    default -> true;
+                    default -> !VALIDATION_KINDS.contains(warning.kind());
                 })
                 .toList();
     }

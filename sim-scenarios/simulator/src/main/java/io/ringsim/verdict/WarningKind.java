@@ -40,7 +40,7 @@ public enum WarningKind {
     OPERATION(Origin.CHANGE),
     IMBALANCE(Origin.CHANGE),
     RACKS(Origin.CHANGE),
-    /** The verdict of a plan depends on an input that is unknown or doubtful. */
+    /** An input file has a warning, or the verdict of a plan depends on an input that is unknown or doubtful. */
     UNCERTAIN_INPUT(Origin.SETUP),
     /** The subject is the name of the fault. */
     UNMATCHED_FAULT(Origin.SETUP),

@@ -32,7 +32,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
             folder.saveVariant(variant.variant().values());
             return runInto(folder, scenario, seed, listener, result -> {
                 KeyExplanations.maybeSave(shell, scenario, result, folder, isInterrupted);
-                folder.finish(result);
+                folder.finish(variant.withInputWarnings(result));
             });
         }
     }

@@ -293,7 +293,7 @@ public final class RunCommand implements Callable<Integer> {
         shell.printErr(scenario.name() + ": seed " + seed + ", profile " + scenario.profile() + ", membership "
                 + scenario.membership());
         try (var line = new ProgressLine(shell, style, scenario, interrupt)) {
-            RunResult result = recorder.run(variant, seed, line);
+            RunResult result = variant.withInputWarnings(recorder.run(variant, seed, line));
             return new VariantResult(variant, List.of(seed), any -> result);
         }
     }

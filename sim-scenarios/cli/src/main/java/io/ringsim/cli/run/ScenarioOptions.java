@@ -75,6 +75,9 @@ final class ScenarioOptions {
         }
     }
 
+    /** The content of a file, and the warnings about it. */
+    private record Read(Experiment experiment, List<Problem> warnings) {}
+
     /** Returns whether the arguments are anything but one scenario. */
     boolean isSuite() {
         return names.size() > 1 || !ScenarioFiles.expand(names.get(0)).equals(names);
@@ -93,7 +96,7 @@ final class ScenarioOptions {
         var errors = new LinkedHashSet<Problem>();
         var warnings = new LinkedHashSet<Problem>();
         var seenFiles = new HashSet<Path>();
-        var experiments = new LinkedHashMap<String, Experiment>();
+        var files = new LinkedHashMap<String, Read>();
         var scenarioNames = new ScenarioNames();
         for (String name : ScenarioFiles.withoutBases(names, shell)) {
             for (String file : ScenarioFiles.expand(name)) {
@@ -105,12 +108,11 @@ final class ScenarioOptions {
                     var experiment = withSeedsAndLimit(
                             ScenarioFiles.readExperiment(file, settings, variedSettings, problems, shell));
                     check(file, experiment, isDryRun);
-                    experiments.put(
-                            file,
-                            isDryRun
-                                    ? experiment
-                                    : EveryMessage.expand(
-                                            file, experiment, shell.runner().get()));
+                    var expanded = isDryRun
+                            ? experiment
+                            : EveryMessage.expand(
+                                    file, experiment, shell.runner().get());
+                    files.put(file, new Read(expanded, problems.warnings()));
                     scenarioNames.add(name, file, experiment.firstScenario().name());
                 } catch (BadInputException bad) {
                     errors.addAll(bad.problems());
@@ -122,7 +124,7 @@ final class ScenarioOptions {
         throwIfAny(errors);
 
         return scenarioNames.assignUniqueNames().entrySet().stream()
-                .map(entry -> withFolders(out, entry.getKey(), entry.getValue(), experiments))
+                .map(entry -> withFolders(out, entry.getKey(), entry.getValue(), files))
                 .toList();
     }
 
@@ -133,11 +135,11 @@ final class ScenarioOptions {
     }
 
     /** Gives the experiment of a file its final name, which determines the folders of its variants. */
-    private Loaded withFolders(Path out, String file, String name, Map<String, Experiment> experiments) {
-        var experiment =
-                Objects.requireNonNull(experiments.get(file)).mapScenarios(scenario -> scenario.withName(name));
+    private Loaded withFolders(Path out, String file, String name, Map<String, Read> files) {
+        var read = Objects.requireNonNull(files.get(file));
+        var experiment = read.experiment().mapScenarios(scenario -> scenario.withName(name));
         var folders = experiment.variants().stream()
-                .map(variant -> folder(out, file, variant, experiment.seedRange()))
+                .map(variant -> folder(out, file, variant, experiment.seedRange(), read.warnings()))
                 .toList();
         return new Loaded(experiment, folders);
     }
@@ -180,7 +182,7 @@ final class ScenarioOptions {
     }
 
     /** Returns the directory for the runs of a variant, together with the command that repeats them. */
-    private VariantFolder folder(Path out, String file, Variant variant, SeedRange range) {
+    private VariantFolder folder(Path out, String file, Variant variant, SeedRange range, List<Problem> warnings) {
         String name = variant.scenario().name();
         var combinedSettings = new ArrayList<>(settings);
         for (String setting : variant.settings()) {
@@ -203,7 +205,8 @@ final class ScenarioOptions {
                 variant,
                 range,
                 out.resolve(FolderFiles.toDirectoryName(name)).resolve(directory),
-                command);
+                command,
+                warnings);
     }
 
     /**

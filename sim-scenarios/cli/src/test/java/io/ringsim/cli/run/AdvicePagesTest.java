@@ -199,6 +199,22 @@ class AdvicePagesTest {
     }
 
     @Test
+    void aReportShowsTheWarningsAboutItsScenarioFileThatTheTerminalPrintsOnce() throws Exception {
+        var file = Files.writeString(
+                folder.resolve("late.yaml"), LOST_FILE + "  - { at: 2h, fault: heal }\nlimits: { virtual: 2s }\n");
+        var out = folder.resolve("late");
+        var warning = "the run ends at its limit of 2s before it reaches this step; use an earlier time";
+
+        var ran = CommandResult.with("run", file.toString(), "--seed", "1", "--out", out.toString());
+
+        assertThat(ran.err() + ran.out()).containsOnlyOnce(warning);
+        for (var page : List.of("late/1/report.html", "index.html")) {
+            page().open(out.resolve(page).toUri());
+            assertThat(evaluate("document.querySelector('header').innerText")).containsOnlyOnce(file + ": " + warning);
+        }
+    }
+
+    @Test
     void theComparisonOfStoredResultsShowsEverythingThatTheTerminalPrints() throws Exception {
         open(Command.SUITE);
         String stored = out(Command.SUITE).toString();
