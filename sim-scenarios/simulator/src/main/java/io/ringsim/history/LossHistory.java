@@ -100,8 +100,8 @@ public final class LossHistory {
         }
         // Any other stop can destroy only hints, so no partitions are read.
         var before = disk.readContents(/* partitions= */ List.of());
-        boolean mayLoseHints =
-                shutdown == Shutdown.POWER_LOSS && !before.hints().isEmpty();
+        // Even a kill loses a hint that is in the memtable, and still waits for its write to the commit log.
+        boolean mayLoseHints = shutdown != Shutdown.ORDERLY && !before.hints().isEmpty();
         return () -> recordLoss(
                 node,
                 Loss.Kind.STOP,
