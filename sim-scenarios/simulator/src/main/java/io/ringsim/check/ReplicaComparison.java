@@ -172,7 +172,7 @@ public final class ReplicaComparison {
     }
 
     /** Merges two copies, without the rows that a partition or range tombstone of the other copy covers. */
-    private static Partition reconcile(Partition copy, Partition other, TableMetadata table) {
+    public static Partition reconcile(Partition copy, Partition other, TableMetadata table) {
         return Partition.of(UnfilteredRows.merge(List.of(copy.read(table), other.read(table)), table));
     }
 

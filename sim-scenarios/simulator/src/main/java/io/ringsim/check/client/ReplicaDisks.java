@@ -29,7 +29,7 @@ record ReplicaDisks(RingInspector ring, RingHistory rings) {
                 && disk(replica).readServedCopy(partition).filter(test.negate()).isPresent();
     }
 
-    /** Returns the merged copies of all replicas, running or not. */
+    /** Returns the merged copies of all replicas, running or not, without the data that any of them has deleted. */
     Partition mergeCopies(PartitionId partition) {
         var merged = Partition.empty(partition.key());
         var table = rings.replicas(partition).stream()
@@ -38,7 +38,7 @@ record ReplicaDisks(RingInspector ring, RingHistory rings) {
         for (var replica : rings.replicas(partition)) {
             var copy = disk(replica).readContents(partition);
             if (copy.isPresent() && table.isPresent()) {
-                merged = merged.merge(copy.get(), table.get());
+                merged = ReplicaComparison.reconcile(merged, copy.get(), table.get());
             }
         }
         return merged;
