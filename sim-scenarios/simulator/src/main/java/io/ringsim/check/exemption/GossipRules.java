@@ -83,11 +83,22 @@ record GossipRules() implements ProtocolRules {
         var coordinator = write.coordinator().orElseThrow();
         boolean isDuringMove = !write.beganAfter(
                 rules.lastMoveEnd(write, move -> move.startedAt().compareTo(write.ended()) <= 0));
+        var rings = rules.history().rings();
+        // After a later movement, the time at which the coordinator last learned of a change proves nothing.
         boolean hadNotLearned = write.beganAfter(rules.lastMoveEnd(write, any -> true))
-                && rules.history().hadFault(rules.hintDeadline(write))
-                && !write.beganAfter(rules.history().rings().lastLearnedAt(coordinator));
+                ? !write.beganAfter(rings.lastLearnedAt(coordinator))
+                : wasUnknownReplica(rings, write, replica);
         return Rule.STALE_VIEW.when(
-                isDuringMove || hadNotLearned, coordinator + " had not yet learned that " + replica + " is a replica");
+                isDuringMove || (hadNotLearned && rules.history().hadFault(rules.hintDeadline(write))),
+                coordinator + " had not yet learned that " + replica + " is a replica");
+    }
+
+    /** Returns whether a node was a replica when a write began, but was missing from the coordinator's ring. */
+    private static boolean wasUnknownReplica(RingHistory rings, AcknowledgedWrite write, NodeId replica) {
+        var states = rings.timelines().statesSince(write.coordinator().orElseThrow(), write.began());
+        return rings.replicasAt(write.began(), write.partition()).contains(replica)
+                && !states.isEmpty()
+                && !states.getLast().knowledge().view().ring().isMember(replica);
     }
 
     /**
