@@ -95,6 +95,22 @@ final class LogSync {
         }
     }
 
+    /**
+     * In periodic mode, passes a logged write to the operating system before reads can see it. Otherwise a read could
+     * return a write for which the log has no space, and which the end of the process then loses. Does nothing while
+     * writes wait for an overdue fsync.
+     */
+    void writeAhead(CommitLogPosition position) throws IOException {
+        if (mode instanceof SyncMode.Periodic periodic && !isSyncOverdue(periodic)) {
+            try {
+                log.writeThrough(position);
+            } catch (IOException failure) {
+                work.recordFailure(failure);
+                throw failure;
+            }
+        }
+    }
+
     /** Acknowledges the write at the position, either immediately or after the fsync that covers it. */
     void acknowledge(CommitLogPosition position, PendingWrite outcome) {
         if (syncsInline) {

@@ -119,7 +119,11 @@ final class WritePath {
     private void applyAndAcknowledge(
             Mutation mutation, CommitLogPosition position, OpOrder.Group group, PendingWrite outcome) {
         var tracing = outcome.tracing();
+        boolean needsSync = syncsEveryWrite || isProtectedPaxosState(mutation);
         try (group) {
+            if (!needsSync) {
+                sync.writeAhead(position);
+            }
             for (var update : mutation.updates()) {
                 if (tracing.isEnabled()) {
                     tracing.step("Adding to " + update.table().table() + " memtable");
@@ -136,7 +140,7 @@ final class WritePath {
             return;
         }
 
-        if (syncsEveryWrite || isProtectedPaxosState(mutation)) {
+        if (needsSync) {
             sync.acknowledgeAfterSync(position, outcome);
         } else {
             sync.acknowledge(position, outcome);
