@@ -152,7 +152,27 @@ public final class ReplicaRules {
                 .or(() -> unsyncedWrite(
                         write, replica, repair.startedAt(), repair.endedAt().orElseThrow()))
                 .or(() -> noSurvivingCopy(write))
-                .or(() -> lostRange(write));
+                .or(() -> lostRange(write))
+                .or(() -> leftWithOnlyCopy(write));
+    }
+
+    /**
+     * Excuses a repair if the only node that had a write has left, and its repeated decommission skipped the range. The
+     * receiver of that range may have passed it on since.
+     */
+    private Optional<Exemption> leftWithOnlyCopy(AcknowledgedWrite write) {
+        if (!history.allowsDocumentedLoss() || write.isOnReplica(history)) {
+            return Optional.empty();
+        }
+        var holders = write.acknowledgedBy().isEmpty() ? write.sentTo() : write.acknowledgedBy();
+        return allReplicasOfRun(write).stream()
+                .filter(receiver -> !write.sentTo().contains(receiver))
+                .flatMap(receiver -> history.findSkippedAttempt(write.partition(), receiver).stream())
+                .filter(attempt -> attempt.hasRequestType(Decommission.class)
+                        && write.beganAfter(attempt.startedAt())
+                        && List.of(attempt.node()).equals(holders))
+                .findFirst()
+                .map(ReplicaRules::skippedRange);
     }
 
     /** Returns why the batchlog need not have completed a batch with these writes. */
