@@ -149,6 +149,9 @@ public enum Rule {
     /** The session streamed for a change of replication, which another operation took back or made plan again. */
     SUPERSEDED_ALTER,
 
+    /** The session streamed for a repair that was cancelled in favor of another operation. */
+    YIELDED_REPAIR,
+
     /** The session was rejected or cancelled, because a fault had cut an end off from the membership messages. */
     OUTDATED_RING,
 

@@ -72,6 +72,7 @@ public record StreamRules(
                 .or(() -> regainedRange(session))
                 .or(() -> abortedReplacement(session))
                 .or(() -> supersededAlter(session))
+                .or(() -> yieldedRepair(session))
                 .or(() -> outdatedRing(session))
                 .or(() -> changedTable(session));
     }
@@ -266,6 +267,16 @@ public record StreamRules(
                 || session.causes().contains(FailureCause.NOT_A_REPLICA);
         return Rule.ABORTED_REPLACEMENT.when(
                 isAborted && hasLostRanges, "the node that an end was replacing was removed");
+    }
+
+    /** Excuses a session of a repair that was cancelled after another operation had begun during that session. */
+    private Optional<Exemption> yieldedRepair(Failure session) {
+        boolean isOfRepair = session.plan().contains("-" + OperationKind.REPAIR + "-");
+        boolean hasOperationBegun = operationsRunningAt(session.failedAt()).stream()
+                .anyMatch(operation -> operation.started().compareTo(session.openedAt()) > 0);
+        return Rule.YIELDED_REPAIR.when(
+                isOfRepair && session.causes().contains(FailureCause.CANCELLED) && hasOperationBegun,
+                "the repair yielded to another operation");
     }
 
     /** In Cassandra, a session fails if an end lacks one of its tables. [CassandraIncomingFile#read] */

@@ -43,6 +43,7 @@ class StreamRulesTest {
     private Optional<TableId> changedTable = Optional.empty();
     private boolean hadDifferentRings;
     private int rejectedFiles;
+    private String plan = "plan";
     private boolean usesDataChannels;
     private boolean isCassandra = true;
 
@@ -65,7 +66,7 @@ class StreamRulesTest {
         var operations = new ArrayList<>(otherOperations);
         operations.add(new StreamRules.Operation(ofSeconds(70), ofSeconds(160), restarted, List.of()));
         var failure = new Failure(
-                "plan",
+                plan,
                 N1,
                 N2,
                 ofSeconds(100),
@@ -265,6 +266,19 @@ class StreamRulesTest {
         otherOperations.add(new StreamRules.Operation(ofSeconds(80), ofSeconds(170), List.of(), List.of(N1)));
         assertThat(ruleFor(FailureCause.CANCELLED)).contains(Rule.ABORTED_REPLACEMENT);
         assertThat(ruleFor(FailureCause.OTHER)).isEmpty();
+    }
+
+    @Test
+    void aRepairMayBeCancelledOnlyForAnOperationThatBeganDuringItsSession() {
+        plan = "n1-1-repair-3";
+        assertThat(ruleFor(FailureCause.CANCELLED)).isEmpty();
+
+        otherOperations.add(new StreamRules.Operation(ofSeconds(160), ofSeconds(170), List.of(), List.of()));
+        assertThat(ruleFor(FailureCause.CANCELLED)).contains(Rule.YIELDED_REPAIR);
+        assertThat(ruleFor(FailureCause.OTHER)).isEmpty();
+
+        plan = "n1-1-3";
+        assertThat(ruleFor(FailureCause.CANCELLED)).isEmpty();
     }
 
     @Test
