@@ -82,10 +82,9 @@ public final class Answer {
         return lines;
     }
 
-    /** Returns the brief form for the top of a page, which has no room for the line on streaming. */
+    /** Returns the brief form for the top of a page, after a line on the client load. */
     static List<Line> headerLinesOf(RunResult run) {
         var lines = briefLinesOf(run, "the table of checks");
-        new Answer(run).streamingLine().ifPresent(lines::remove);
         run.load().ifPresent(load -> lines.add(0, Line.info("Load", load.describe())));
         return lines;
     }

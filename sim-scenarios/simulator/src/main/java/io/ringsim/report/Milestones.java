@@ -214,11 +214,11 @@ final class Milestones {
 
     /**
      * Adds the sessions of a stream plan, when those that began together are all prepared, but before one of them ends. A
-     * successor has a milestone of its own.
+     * continuation has a milestone of its own.
      */
     private void addPlan(List<Session> sessions) {
         var streaming = sessions.stream()
-                .filter(session -> session.start().attempt() == 0 && PlayedSessions.bytesToCarry(session) > 0)
+                .filter(session -> !isContinuation(session) && PlayedSessions.bytesToCarry(session) > 0)
                 .toList();
         if (streaming.isEmpty()) {
             return;
@@ -247,6 +247,11 @@ final class Milestones {
         addPlan(streaming.subList(first.size(), streaming.size()));
     }
 
+    /** Returns whether a session is a successor, or reuses what an earlier operation has streamed. */
+    private static boolean isContinuation(Session session) {
+        return session.start().attempt() > 0 || session.start().bytesReused() > 0;
+    }
+
     private void addSession(int index) {
         var session = recording.sessions().get(index);
         var from = sender(session);
@@ -265,7 +270,7 @@ final class Milestones {
             }
         }
         var start = session.start();
-        if (start.bytesReused() > 0 || (start.attempt() > 0 && PlayedSessions.totalBytes(session) > 0)) {
+        if (isContinuation(session) && PlayedSessions.totalBytes(session) > 0) {
             var text = to + " has kept " + Amounts.bytes(start.bytesReused()) + " of "
                     + Amounts.bytes(PlayedSessions.totalBytes(session));
             var title = from + " continues its stream to " + to + " with the remaining "

@@ -92,6 +92,9 @@ final class PlayedSessions {
 
     /** Says how much of a failed session its initiator knew to be durable, and how much more had been transferred. */
     static String describeFailedProgress(Session session) {
+        if (totalBytes(session) == 0) {
+            return "No data had been offered";
+        }
         boolean isCut = session.files().size() >= SessionLog.MAX_FILES_LOGGED;
         long durable = isCut ? session.transferredBytes() : bytesOf(session, Outcome.DURABLE, Outcome.VISIBLE);
         long pending = bytesOf(session, Outcome.TRANSFERRED);

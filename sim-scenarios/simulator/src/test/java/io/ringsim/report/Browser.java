@@ -62,12 +62,22 @@ public final class Browser implements AutoCloseable {
 
     /** Starts the browser with its profile in the given empty directory. */
     public static Browser start(Path program, Path profile) throws IOException, InterruptedException {
+        return start(program, profile, "--hide-scrollbars");
+    }
+
+    /** Starts a browser whose scrollbars take up room, as on most desktops. */
+    static Browser startWithScrollbars(Path program, Path profile) throws IOException, InterruptedException {
+        return start(program, profile, "--disable-features=OverlayScrollbar");
+    }
+
+    private static Browser start(Path program, Path profile, String scrollbarOption)
+            throws IOException, InterruptedException {
         var process = new ProcessBuilder(
                         program.toString(),
                         "--headless=new",
                         "--no-sandbox",
                         "--disable-gpu",
-                        "--hide-scrollbars",
+                        scrollbarOption,
                         "--no-first-run",
                         "--disable-background-networking",
                         "--remote-debugging-port=0",

@@ -92,6 +92,13 @@ class ContinuedStreamsTest {
     }
 
     @Test
+    void aSessionThatFailsBeforeItIsPreparedHasNoAmounts() {
+        assertThat(PlayedSessions.describeFailedProgress(
+                        run.recording().sessions().get(1)))
+                .isEqualTo("No data had been offered");
+    }
+
+    @Test
     void eachSessionNamesItsPredecessorAndItsSuccessor() {
         assertThat(sessions)
                 .extracting(Play.PlayedSession::outcome)

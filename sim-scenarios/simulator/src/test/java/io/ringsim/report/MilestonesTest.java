@@ -114,6 +114,17 @@ class MilestonesTest {
     }
 
     @Test
+    void aRepeatedOperationThatReusesDataAnnouncesItsStreamOnce() {
+        record.onEvent(new RunEvent.OperationStarted(ofSeconds(1), N1, "decommission", Optional.empty(), 1));
+        record.onEvent(new RunEvent.SessionPrepared(
+                ofSeconds(2), N1, "decommission", "p", new NodeId("n2"), 2, 4096, 0, 0, 1, 0, 1024));
+
+        assertThat(titles())
+                .filteredOn(title -> title.contains("stream"))
+                .containsExactly("n1 continues its stream to n2 with the remaining 3 KiB");
+    }
+
+    @Test
     void aStartIsASentence() {
         record.onEvent(new RunEvent.OperationStarted(ofSeconds(1), N1, "start", Optional.empty(), 1));
         record.onEvent(new RunEvent.OperationEnded(ofSeconds(2), N1, "start", Outcome.COMPLETED, "", 1));

@@ -148,7 +148,7 @@ class AdvicePagesTest {
 
     /**
      * Asserts that each line of the output, or each cell of a table row, is visible on the open page. The patterns remove
-     * only paths of pages, wall times, labels that the page words differently, and the summaries of sessions and of alike
+     * only paths of pages, wall times, labels that the page words differently, and the summary of alike
      * variants, which the page lists one by one.
      */
     private void assertPageShows(String printed) throws IOException, InterruptedException {
@@ -159,7 +159,7 @@ class AdvicePagesTest {
                         "(?m)^\\d+\\. |^Verdict: |^! |^lost: (failed, |2 seeds, )?|^seed 1: failed; reproduce with ",
                         "")
                 .replaceAll("\\(Cassandra\\s+(\\S+),\\s+seed\\s+(\\d+)\\)", "  profile $1  seed $2")
-                .replaceAll("(?m)^  Streaming .*|\\(likewise .*\\)$", "")
+                .replaceAll("(?m)\\(likewise .*\\)$", "")
                 .replace("--verbose", "the table of checks")
                 .split("\n| {2,}", -1);
 

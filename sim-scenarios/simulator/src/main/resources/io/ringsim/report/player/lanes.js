@@ -183,7 +183,8 @@ function addSession(lanes, s, next, thin) {
     points.push(`${lanes.x(s.curve[k]).toFixed(1)},${(foot - height * share).toFixed(1)}`);
   }
   const isFailed = s.state === 'failed';
-  const label = s.state === 'complete' ? size(s.bytes) : `${isFailed ? '✖ ' : ''}${size(progress(s, s.end))} of ${size(s.bytes)}`;
+  const reached = s.bytes ? `${size(progress(s, s.end))} of ${size(s.bytes)}` : 'no data';
+  const label = s.state === 'complete' ? size(s.bytes) : `${isFailed ? '✖ ' : ''}${reached}`;
   const about = `${s.id} ${pairOf(s)} ${s.outcome}`;
   lanes.out.push(`<g class="bar" data-session="${s.place}"><title>${escape(about)}</title>`
     + `<rect x="${x}" y="${y}" width="${w}" height="${height}" fill="${colour}" opacity=".25"/>`

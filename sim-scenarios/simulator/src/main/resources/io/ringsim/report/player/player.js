@@ -48,6 +48,11 @@ let drawnSelection = '';
 
 const isBad = milestone => milestone.tone === 'fault' || milestone.tone === 'failure';
 const milestoneAt = t => Math.max(0, milestones.findLastIndex(milestone => milestone.t <= t));
+/** Returns the milestone of an address that names no event: the selected session's own at that time, or else the last. */
+function defaultMilestoneAt(t) {
+  const own = milestones.findLastIndex(milestone => milestone.t === t && milestone.session === chosen?.session);
+  return own < 0 ? milestoneAt(t) : own;
+}
 const nameOf = session => session.id || `s${session.place + 1}`;
 /** Returns the user's selection, or else the last session that the timeline has mentioned. */
 const selection = () => chosen ?? { session: milestones.findLast((other, i) => i <= current && other.session >= 0)?.session ?? 0 };
@@ -143,6 +148,7 @@ function show(t, milestone = -1, moving = false) {
   put($('amount'), amount());
   put($('legend'), legendOf(run, now));
   if (k !== current) showMilestone(k);
+  showCaption();
   drawMessages();
   followMessages();
   if (!moving || performance.now() - filledAt > 200) {
@@ -162,15 +168,22 @@ function amount() {
   return movedInAll(run, now) + discarded ? `${size(movedInAll(run, now) + discarded)} streamed${discarded ? `, ${size(discarded)} of it discarded` : ''}` : '';
 }
 
-/** Displays a milestone's caption, and marks it in the timeline. */
+/** Displays the current milestone, or the completion of the selected session if the timeline has no entry at that time. */
+function showCaption() {
+  const completed = run.sessions.find(s => s.place === chosen?.session && s.state === 'complete' && s.end === now);
+  const shown = completed && milestones[current].t < now
+    ? { title: `The stream from ${completed.from} to ${completed.to} completes`, text: '' } : milestones[current];
+  put($('caption'), shown.title);
+  put($('short-title'), shown.title);
+  $('caption').classList.toggle('fault', isBad(shown));
+  put($('detail'), shown.text);
+}
+
+/** Marks a milestone in the timeline. */
 function showMilestone(k) {
   current = k;
   const milestone = milestones[k];
   $('live').setAttribute('aria-live', playing ? 'off' : 'polite');
-  put($('caption'), milestone.title);
-  put($('short-title'), milestone.title);
-  $('caption').classList.toggle('fault', isBad(milestone));
-  put($('detail'), milestone.text);
   canvas.setAttribute('aria-label', `The ring at ${timestamp(now)}: ${milestone.title}`);
   [...$('timeline').children].forEach((item, i) => {
     item.classList.toggle('future', i > k);
@@ -232,7 +245,7 @@ function remember() {
   const earlier = milestones.filter((milestone, k) => k <= current && milestone.t === now).length;
   const session = run.sessions.find(s => s.place === chosen?.session);
   writeAddress({
-    at: run.live && now >= run.end ? undefined : Math.floor(now) / 1000, event: current < milestoneAt(now) ? earlier : undefined,
+    at: run.live && now >= run.end ? undefined : Math.floor(now) / 1000, event: current !== defaultMilestoneAt(now) ? earlier : undefined,
     session: session && nameOf(session), node: chosen?.node, ...chartSelection(), theme: chosenTheme,
   });
 }
@@ -286,7 +299,7 @@ function followAddress() {
     layOut();
   }
   play(false);
-  show(t, k);
+  show(t, k < 0 ? defaultMilestoneAt(t) : k);
   scrollToMessage();
 }
 
