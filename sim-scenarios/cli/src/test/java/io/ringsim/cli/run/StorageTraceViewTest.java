@@ -35,9 +35,9 @@ class StorageTraceViewTest {
         assertThat(ran.err()).doesNotContain("differs");
         assertThat(ran.json().findValuesAsText("node")).containsOnly("n1");
         assertThat(String.join(" ", ran.json().findValuesAsText("event")))
-                .isEqualTo("open allocate serialize insert write allocate serialize merge write sync fsync"
+                .isEqualTo("open allocate serialize write insert allocate serialize write merge sync fsync"
                         + " allocate serialize flush switch barrier write fsync allocate serialize insert barrier"
-                        + " sstable clean insert write sync fsync");
+                        + " sstable clean write insert sync fsync");
     }
 
     @Test
