@@ -12,6 +12,7 @@ import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,7 @@ public final class StreamTable {
     }
 
     static String csv(RunResult run) {
-        return Csv.of(table(run, Map.of()));
+        return Csv.of(table(run, Collections.emptyMap()));
     }
 
     /** Returns the id of each session's successor, by the id of the session. */
