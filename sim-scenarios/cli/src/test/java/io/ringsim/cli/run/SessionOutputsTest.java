@@ -160,8 +160,8 @@ class SessionOutputsTest {
         var cells = Files.readString(folder.resolve("report.html")).replaceAll("(<[^>]*>\\s*)+", "|");
         var rows = sessions.stream()
                 .limit(REPORTED_SESSIONS)
-                .map(session -> "|" + Amounts.bytes(session.bytesReceived()) + "|" + Amounts.bytes(session.bytesSent())
-                        + "|" + Amounts.count(files(session)) + "|" + session.retries() + "|");
+                .map(session -> "|" + Amounts.bytes(session.bytesReceived() + session.bytesSent()) + "|"
+                        + Amounts.count(files(session)) + "|" + session.retries() + "|");
         assertThat(cells).containsSubsequence(rows.toList());
     }
 
