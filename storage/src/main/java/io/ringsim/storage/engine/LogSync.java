@@ -97,11 +97,10 @@ final class LogSync {
 
     /**
      * In periodic mode, passes a logged write to the operating system before reads can see it. Otherwise a read could
-     * return a write for which the log has no space, and which the end of the process then loses. Does nothing while
-     * writes wait for an overdue fsync.
+     * return a write that the end of the process then loses. The other modes rely on {@link #syncWritesTo}.
      */
     void writeAhead(CommitLogPosition position) throws IOException {
-        if (mode instanceof SyncMode.Periodic periodic && !isSyncOverdue(periodic)) {
+        if (mode instanceof SyncMode.Periodic) {
             try {
                 log.writeThrough(position);
             } catch (IOException failure) {
@@ -117,12 +116,6 @@ final class LogSync {
             confirm(position, log.durablePosition(), outcome);
             return;
         } else if (mode instanceof SyncMode.Periodic periodic && !isSyncOverdue(periodic)) {
-            try {
-                log.writeThrough(position);
-            } catch (IOException failure) {
-                reject(outcome, failure);
-                return;
-            }
             confirm(position, log.writtenPosition(), outcome);
             return;
         }

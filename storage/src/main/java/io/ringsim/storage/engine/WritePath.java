@@ -119,11 +119,8 @@ final class WritePath {
     private void applyAndAcknowledge(
             Mutation mutation, CommitLogPosition position, OpOrder.Group group, PendingWrite outcome) {
         var tracing = outcome.tracing();
-        boolean needsSync = syncsEveryWrite || isProtectedPaxosState(mutation);
         try (group) {
-            if (!needsSync) {
-                sync.writeAhead(position);
-            }
+            sync.writeAhead(position);
             for (var update : mutation.updates()) {
                 if (tracing.isEnabled()) {
                     tracing.step("Adding to " + update.table().table() + " memtable");
@@ -140,7 +137,7 @@ final class WritePath {
             return;
         }
 
-        if (needsSync) {
+        if (syncsEveryWrite || isProtectedPaxosState(mutation)) {
             sync.acknowledgeAfterSync(position, outcome);
         } else {
             sync.acknowledge(position, outcome);

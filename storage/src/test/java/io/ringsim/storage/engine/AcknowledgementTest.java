@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Tracing;
+import io.ringsim.storage.disk.NoSpaceLeftException;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.Io;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests when a write is acknowledged or rejected in each sync mode. */
@@ -98,6 +101,18 @@ class AcknowledgementTest {
         return open(EngineSettings.simulated().withSync(mode));
     }
 
+    private StorageEngine reopen(SimulatedDisk afterCrash, SyncMode mode) throws IOException {
+        world.forget();
+        return StorageEngine.open(
+                afterCrash,
+                world.io(),
+                world,
+                Partitioner.MURMUR3,
+                List.of(KilledWriter.TABLE),
+                EngineSettings.simulated().withSync(mode),
+                SSTableWriter.Options.DEFAULT);
+    }
+
     private static WriteResult write(StorageEngine engine, long id) {
         var reported = new WriteResult();
         engine.apply(KilledWriter.mutation(id), reported);
@@ -161,18 +176,54 @@ class AcknowledgementTest {
         world.pass(WINDOW);
         assertThat(reported.acknowledged).isOne();
 
-        var after = underneath.crash(Randomness.of(7));
-        world.forget();
+        var reopened = reopen(underneath.crash(Randomness.of(7)), mode);
 
-        var reopened = StorageEngine.open(
-                after,
-                world.io(),
-                world,
-                Partitioner.MURMUR3,
-                List.of(KilledWriter.TABLE),
-                EngineSettings.simulated().withSync(mode),
-                SSTableWriter.Options.DEFAULT);
         assertThat(isThere(reopened, 1)).isTrue();
+    }
+
+    /** Returns each sync mode, with and without an overdue fsync, a full disk and a range read. */
+    static List<Arguments> readsOfUnacknowledgedWrites() {
+        var cases = new ArrayList<Arguments>();
+        for (var mode : List.of(SyncMode.batch(), new SyncMode.Group(WINDOW), new SyncMode.Periodic(WINDOW))) {
+            for (int bits = 0; bits < 8; bits++) {
+                cases.add(Arguments.of(mode, (bits & 1) != 0, (bits & 2) != 0, (bits & 4) != 0));
+            }
+        }
+        return cases;
+    }
+
+    @ParameterizedTest
+    @MethodSource("readsOfUnacknowledgedWrites")
+    void aReadFindsAWriteOnlyIfItSurvivesTheEndOfTheProcess(
+            SyncMode mode, boolean isSyncOverdue, boolean isDiskFull, boolean isRangeRead) throws Exception {
+        var engine = open(mode);
+        if (isSyncOverdue) {
+            world.forget();
+            world.pass(WINDOW.multipliedBy(2));
+        }
+        if (isDiskFull) {
+            underneath.faults().noSpaceFrom(underneath.operations());
+        }
+        write(engine, 1);
+
+        boolean wasFound = findsAnyRow(engine, isRangeRead);
+        underneath.faults().clearNoSpace();
+        var reopened = reopen(underneath.restart(), mode);
+
+        assertThat(wasFound).isEqualTo(!isDiskFull).isEqualTo(isThere(reopened, 1));
+    }
+
+    private static boolean findsAnyRow(StorageEngine engine, boolean isRangeRead) throws IOException {
+        var table = KilledWriter.TABLE.id();
+        try {
+            var partitions = isRangeRead
+                    ? engine.read(RangeQuery.all(table, Partitioner.MURMUR3, 10), Tracing.NONE)
+                            .partitions()
+                    : List.of(engine.read(PartitionQuery.all(table, KilledWriter.key(1)), Tracing.NONE));
+            return partitions.stream().anyMatch(partition -> !partition.rows().isEmpty());
+        } catch (NoSpaceLeftException cannotSync) {
+            return false;
+        }
     }
 
     @Test
