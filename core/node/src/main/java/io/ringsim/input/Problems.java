@@ -48,6 +48,9 @@ public final class Problems {
             list.add(problem);
         } else if (!problem.isWarning()) {
             droppedErrors++;
+        } else if (list.size() == MAX_STORED) {
+            var omission = "there are more than " + MAX_STORED + " warnings";
+            list.add(Problem.warning(problem.file(), omission, "correct these to see the others"));
         }
     }
 
