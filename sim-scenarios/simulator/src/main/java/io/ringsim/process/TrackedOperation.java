@@ -105,6 +105,11 @@ public final class TrackedOperation {
         return operation;
     }
 
+    /** Describes the last step reached, for the end of a message. */
+    public String describeStep() {
+        return step.isEmpty() ? "it has reached no step" : step;
+    }
+
     /** Describes the step and the open streams that a running operation waits for. */
     public String describeWait() {
         var open = progress.describeOpenSessions();

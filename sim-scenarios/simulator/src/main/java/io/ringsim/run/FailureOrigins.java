@@ -220,7 +220,7 @@ record FailureOrigins(RunParts parts) {
                         || end.record().id().node().equals(operation.node()))
                 .toList();
         if (open.isEmpty()) {
-            var step = operation.step().isEmpty() ? "it has reached no step" : operation.step();
+            var step = operation.describeStep();
             var stalled = new Failure(Cause.STALLED, List.of(), step);
             return ofOperation(operation, stalled).map(Explanation::text).orElse(step);
         }

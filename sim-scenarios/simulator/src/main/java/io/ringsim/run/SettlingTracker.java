@@ -153,6 +153,6 @@ final class SettlingTracker {
     }
 
     private static String describeRunning(TrackedOperation operation) {
-        return operation.name() + " " + operation.node() + " is still running: " + operation.step();
+        return operation.name() + " " + operation.node() + " is still running: " + operation.describeStep();
     }
 }

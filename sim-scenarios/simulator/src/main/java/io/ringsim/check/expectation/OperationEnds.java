@@ -221,7 +221,7 @@ public record OperationEnds(
                                                 .map(FailedOperation.Origin::text)
                                                 .orElseGet(() -> FailedOperation.describe(failure)))
                                 .orElse(""))
-                .orElseGet(() -> "the operation did not finish: " + attempt.step());
+                .orElseGet(() -> "the operation did not finish: " + attempt.describeStep());
     }
 
     private static Duration duration(TrackedOperation attempt, Observations run) {
