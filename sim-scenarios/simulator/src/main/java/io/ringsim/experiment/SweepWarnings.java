@@ -48,7 +48,7 @@ public final class SweepWarnings {
         };
     }
 
-    /** Returns the warnings by rank. If there were several runs, each warning names its seed. */
+    /** Returns the warnings by rank. If there were several runs, each warning that depends on the seed names it. */
     public List<Warning> rankedWarnings() {
         return worstCases.values().stream()
                 .map(this::withSeed)
@@ -58,6 +58,7 @@ public final class SweepWarnings {
 
     private Warning withSeed(WorstCase worst) {
         var seeds = " (seed " + worst.seed + "; " + worst.runs + " of " + runs + " seeds have such a warning)";
-        return runs == 1 ? worst.warning : worst.warning.withMessage(worst.warning.message() + seeds);
+        boolean isAboutFile = worst.warning.kind() == WarningKind.UNCERTAIN_INPUT && worst.runs == runs;
+        return runs == 1 || isAboutFile ? worst.warning : worst.warning.withMessage(worst.warning.message() + seeds);
     }
 }

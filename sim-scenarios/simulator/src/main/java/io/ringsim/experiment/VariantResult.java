@@ -52,7 +52,7 @@ public final class VariantResult {
 
     private void accumulate(RunResult run, Map<Metric, SummaryStatistics> samples) {
         totals.add(run);
-        warnings.add(run, folder.scenario());
+        warnings.add(folder.withInputWarnings(run), folder.scenario());
         Map<Metric, Double> metrics = metricsOf(run);
         digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), FailurePattern.of(run), metrics));
         metrics.forEach((metric, value) ->
@@ -77,7 +77,7 @@ public final class VariantResult {
         return totals;
     }
 
-    /** Returns the warnings of the runs; see {@link SweepWarnings}. */
+    /** Returns the warnings of the runs and of their file; see {@link SweepWarnings}. */
     public List<Warning> warnings() {
         return warnings.rankedWarnings();
     }

@@ -1,6 +1,7 @@
 package io.ringsim.plan;
 
 import io.ringsim.host.setting.Profile;
+import io.ringsim.input.Problem;
 import io.ringsim.nodetool.ClusterFiles;
 import io.ringsim.nodetool.ClusterTable;
 import io.ringsim.nodetool.DescribedReplicas;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  * @param cluster the facts from all imported files; present if {@code imported} is
  * @param version a phrase that says how the profile was detected, or empty if it was given
  * @param scenario present, together with {@code scenarioRing}, if the file is a scenario
+ * @param readerWarnings the warnings about places in the files, and about the options
  */
 public record LoadedRing(
         String file,
@@ -45,9 +47,11 @@ public record LoadedRing(
         Profile profile,
         Optional<String> version,
         Optional<Scenario> scenario,
-        Optional<ScenarioRing> scenarioRing) {
+        Optional<ScenarioRing> scenarioRing,
+        List<Problem> readerWarnings) {
     public LoadedRing {
         keyspaces = List.copyOf(keyspaces);
+        readerWarnings = List.copyOf(readerWarnings);
     }
 
     /** Returns this ring, followed by other rings that fit the input equally well if its tokens are uncertain. */
@@ -58,7 +62,16 @@ public record LoadedRing(
 
     private LoadedRing withImportedRing(ImportedRing ring) {
         return new LoadedRing(
-                file, ring.view(), keyspaces, Optional.of(ring), cluster, profile, version, scenario, scenarioRing);
+                file,
+                ring.view(),
+                keyspaces,
+                Optional.of(ring),
+                cluster,
+                profile,
+                version,
+                scenario,
+                scenarioRing,
+                readerWarnings);
     }
 
     /** Returns the file's scenario, or a scenario that reproduces the imported cluster. */
@@ -99,8 +112,11 @@ public record LoadedRing(
     }
 
     public List<String> warnings() {
-        return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelledWarnings(this).stream())
-                .toList();
+        var warnings = new ArrayList<String>();
+        readerWarnings.forEach(problem -> warnings.add(problem.message()));
+        warnings.addAll(ofCluster(ImportedCluster::warnings));
+        warnings.addAll(Imports.unmodelledWarnings(this));
+        return warnings;
     }
 
     public List<ImportedCluster.Unknown> unknowns() {

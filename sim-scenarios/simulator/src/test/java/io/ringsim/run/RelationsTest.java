@@ -436,7 +436,8 @@ class RelationsTest {
                 scenario.profile(),
                 Optional.empty(),
                 Optional.of(scenario),
-                Optional.of(start));
+                Optional.of(start),
+                List.of());
         var action = (OperatorAction)
                 scenario.timeline().get(scenario.timeline().size() - 1).action();
         var plan = Forecast.of(

@@ -120,7 +120,8 @@ public final class PlanBench implements Bench {
                 scenario.profile(),
                 Optional.empty(),
                 Optional.of(scenario),
-                Optional.of(start));
+                Optional.of(start),
+                List.of());
         var change = Change.sequence("add", scenario.withTimeline(List.of()), scenario.bootstraps());
         var forecast = Forecast.of(
                 change,

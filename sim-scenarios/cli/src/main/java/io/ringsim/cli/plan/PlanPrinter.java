@@ -118,6 +118,7 @@ final class PlanPrinter {
             shell.printErr("Verdict: " + forecast.verdict() + reason);
             summary.toDecide().forEach(input -> shell.printErr("To decide: " + input));
             forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
+            summary.inputWarnings().forEach(warning -> shell.printErr("Check: " + warning));
         }
         var table = rangeTable();
         Supplier<PlanJson> document = () -> PlanJson.withRanges(forecast, ring, notes, report);

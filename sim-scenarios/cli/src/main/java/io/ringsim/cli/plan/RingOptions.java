@@ -146,11 +146,11 @@ final class RingOptions {
     LoadedRing read(String file, Shell shell) {
         Source source = shell.read(file);
         return InputFileType.of(source) == InputFileType.SCENARIO
-                ? fromScenario(source, file, shell)
+                ? fromScenario(source, file)
                 : fromNodetool(source, file, shell);
     }
 
-    private LoadedRing fromScenario(Source source, String file, Shell shell) {
+    private LoadedRing fromScenario(Source source, String file) {
         requireNoSupplements("the scenario already defines its data");
         if (!partitioner.isEmpty()) {
             throw BadInputException.in(
@@ -162,12 +162,11 @@ final class RingOptions {
         Scenario written =
                 ScenarioReader.read(source, folder, List.of(), problems).requireRing();
         Scenario scenario = ConfigurationGenerator.generate(written, seed.orElse(written.seed()));
-        shell.warn(problems.warnings());
         ScenarioRing ring = ScenarioRing.of(scenario, seed.orElse(scenario.seed()));
         RingView view = RingView.of(ring.design().ring());
         List<Keyspace> ringKeyspaces = replications.isEmpty()
                 ? selectedKeyspaces(ring.design().keyspaces())
-                : keyspacesFromOptions(memberDatacenters(view), shell);
+                : keyspacesFromOptions(memberDatacenters(view), problems);
         return new LoadedRing(
                 source.name(),
                 view,
@@ -177,7 +176,8 @@ final class RingOptions {
                 profile().orElse(scenario.profile()),
                 Optional.empty(),
                 Optional.of(scenario),
-                Optional.of(ring));
+                Optional.of(ring),
+                problems.warnings());
     }
 
     private List<Keyspace> selectedKeyspaces(List<Keyspace> available) {
@@ -234,7 +234,7 @@ final class RingOptions {
                 .findFirst();
         secondRingFile.ifPresent(supplements::remove);
         ImportedRing reported = readRing(source, secondRingFile);
-        shell.warn(reported.warnings());
+        var problems = new Problems();
 
         var ringFiles =
                 Stream.concat(Stream.of(source), secondRingFile.stream()).toList();
@@ -249,7 +249,7 @@ final class RingOptions {
                     files,
                     new ImportedCluster.Choices(
                             keyspaceNames,
-                            explicitKeyspaces(reported, files, shell),
+                            explicitKeyspaces(reported, files, problems),
                             selectedProfile.tokenAllocator().isPresent(),
                             seed()));
             return new LoadedRing(
@@ -261,7 +261,9 @@ final class RingOptions {
                     selectedProfile,
                     profile.isEmpty() ? Optional.of(detectedVersion.describe()) : Optional.empty(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    Stream.concat(reported.warnings().stream(), problems.warnings().stream())
+                            .toList());
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(source.name(), String.valueOf(invalid.getMessage()), "", invalid);
         }
@@ -271,7 +273,7 @@ final class RingOptions {
      * Returns the keyspaces that {@code --replication} defines. Without {@code --keyspace}, the one replication applies
      * to every keyspace that the files name.
      */
-    private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files, Shell shell) {
+    private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files, Problems problems) {
         if (replications.isEmpty()) {
             if (keyspaceNames.size() > 1 && files.keyspaceNames().isEmpty()) {
                 throw BadInputException.in(
@@ -285,7 +287,7 @@ final class RingOptions {
                 ring.members().stream()
                         .map(node -> node.location().datacenter())
                         .toList(),
-                shell);
+                problems);
         return keyspaceNames.isEmpty() && !files.keyspaceNames().isEmpty()
                 ? files.keyspaceNames().stream()
                         .map(name -> new Keyspace(name, configured.get(0).replication()))
@@ -304,7 +306,7 @@ final class RingOptions {
      *
      * @param datacenters the datacenter of each member, with one entry per member
      */
-    private List<Keyspace> keyspacesFromOptions(List<String> datacenters, Shell shell) {
+    private List<Keyspace> keyspacesFromOptions(List<String> datacenters, Problems problems) {
         if (keyspaceNames.isEmpty() && replications.size() > 1) {
             throw BadInputException.in(
                     "--keyspace",
@@ -320,7 +322,6 @@ final class RingOptions {
         var memberCounts = new LinkedHashMap<String, Integer>();
         datacenters.forEach(datacenter -> memberCounts.merge(datacenter, 1, Integer::sum));
 
-        var problems = new Problems();
         var ringKeyspaces = new ArrayList<Keyspace>();
         for (int i = 0; i < replications.size(); i++) {
             String name = keyspaceNames.isEmpty() ? ImportedCluster.DEFAULT_KEYSPACE : keyspaceNames.get(i);
@@ -331,7 +332,6 @@ final class RingOptions {
             parseKeyspace(name, replications.get(i), memberCounts, problems).ifPresent(ringKeyspaces::add);
         }
         problems.throwIfAny();
-        shell.warn(problems.warnings());
         return ringKeyspaces;
     }
 

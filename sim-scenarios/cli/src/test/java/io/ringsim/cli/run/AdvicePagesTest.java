@@ -123,13 +123,16 @@ class AdvicePagesTest {
         return folder.resolve(command.name());
     }
 
+    private CommandResult run(String line, Path out) {
+        var words = Stream.of(line.split(" ", -1)).map(word -> word.replace("@", folder + "/"));
+        return CommandResult.with(
+                Stream.concat(words, Stream.of("--out", out.toString())).toArray(String[]::new));
+    }
+
     /** Opens the page of a command, and returns its standard output. Runs the command if this is its first use. */
     private String open(Command command) throws IOException, InterruptedException {
         String printed = outputs.computeIfAbsent(command, any -> {
-            var words = Stream.of(command.line.split(" ", -1)).map(word -> word.replace("@", folder + "/"));
-            var ran = CommandResult.with(
-                    Stream.concat(words, Stream.of("--out", out(command).toString()))
-                            .toArray(String[]::new));
+            var ran = run(command.line, out(command));
             assertThat(ran.exitCode()).as("%s", ran).isIn(0, 1, 3);
             return ran.out();
         });
@@ -212,6 +215,25 @@ class AdvicePagesTest {
             page().open(out.resolve(page).toUri());
             assertThat(evaluate("document.querySelector('header').innerText")).containsOnlyOnce(file + ": " + warning);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        run @early.yaml --seeds 1..2                               | index.html            | before it reaches this step
+        run @early.yaml --seeds 1..2                               | early/experiment.html | before it reaches this step
+        plan add --ring @negative.txt                              | plan/42/report.html   | negative.txt:6:
+        plan add --ring @status.txt --replication SimpleStrategy:9 | plan/42/report.html   | --replication SimpleStrategy:9:
+        """)
+    void soDoThePagesOfSweepsAndPlans(String line, String page, String warning, @TempDir Path out) throws Exception {
+        Files.writeString(
+                folder.resolve("early.yaml"), LOST_FILE + "  - { at: 2h, fault: heal }\nlimits: { virtual: 2s }\n");
+        Files.writeString(folder.resolve("negative.txt"), STATUS.replaceFirst(" 1 GiB ", "-1 GiB "));
+
+        var ran = run(line, out);
+
+        assertThat(words(ran.out())).contains(words(warning));
+        page().open(out.resolve(page).toUri());
+        assertThat(evaluate("document.body.innerText")).contains(warning);
     }
 
     @Test
