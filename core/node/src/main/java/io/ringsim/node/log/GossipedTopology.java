@@ -37,6 +37,18 @@ final class GossipedTopology implements TopologySource {
         };
     }
 
+    /** The saved peers of a member are all that is left of a departure once every node has restarted. */
+    @Override
+    public List<NodeId> findUnrecordedDepartures(MetadataLog.Local local) {
+        if (!local.record().isMember()) {
+            return List.of();
+        }
+        return local.metadata().committed().stream()
+                .flatMap(entry -> entry.voterNames().stream())
+                .filter(voter -> !local.knowledge().view().knows(voter))
+                .toList();
+    }
+
     private List<NodeId> trackDepartures(List<Endpoint> updates) {
         var departed = new ArrayList<NodeId>();
         for (var state : updates) {

@@ -71,6 +71,8 @@ final class MembershipRecords {
         this.self = setup.settings().node();
         this.local = setup.local();
         this.proposer = proposer;
+        departed.addAll(topology.findUnrecordedDepartures(local));
+        departed.remove(self);
     }
 
     void onMembership(Membership.Event event) {

@@ -27,6 +27,11 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
     /** Returns the nodes that have left according to a membership event, and that no entry will record. */
     List<NodeId> trackUnrecordedDepartures(Membership.Event event);
 
+    /** Returns the voters that had left before this process started, and whose departure no entry will record. */
+    default List<NodeId> findUnrecordedDepartures(MetadataLog.Local local) {
+        return List.of();
+    }
+
     /** Handles a chosen entry before the node's saved state includes it. */
     default void beforeLearning(ClusterMetadata entry) {}
 
