@@ -135,14 +135,12 @@ final class LogSync {
             acknowledge(position, outcome);
             return;
         }
-        Io.Outcome<CommitLogPosition> onSync = Io.Outcome.of(
-                durable -> confirm(position, log.durablePosition(), outcome), failure -> reject(outcome, failure));
+        Io.Outcome<CommitLogPosition> onSync =
+                Io.Outcome.of(durable -> confirm(position, log.durablePosition(), outcome), failure -> {
+                    work.recordFailure(failure);
+                    outcome.onRefused(failure);
+                });
         io.run(Io.TaskQueue.LOG, () -> log.sync(position), onSync);
-    }
-
-    private void reject(PendingWrite outcome, IOException failure) {
-        work.recordFailure(failure);
-        outcome.onRefused(failure);
     }
 
     /**
