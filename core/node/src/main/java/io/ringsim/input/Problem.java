@@ -105,18 +105,9 @@ public record Problem(
 
     /** Returns the one-line form: {@code file:line:column: description; suggested fix}. */
     public String headline() {
-        return format(isWarning ? "warning: " : "");
-    }
-
-    /** Returns the headline without the word "warning", for a list that has only warnings. */
-    public String message() {
-        return format("");
-    }
-
-    private String format(String severity) {
         String place = line == 0 ? file : file + ":" + line + ":" + column;
         place += path.isEmpty() ? "" : ", " + String.join(".", path);
-        return clean(place + ": " + severity + what + (remedy.isEmpty() ? "" : "; " + remedy));
+        return clean(place + ": " + (isWarning ? "warning: " : "") + what + (remedy.isEmpty() ? "" : "; " + remedy));
     }
 
     /** Returns the headline, followed by the source line with carets under the error. */

@@ -50,7 +50,7 @@ public final class Problems {
             droppedErrors++;
         } else if (list.size() == MAX_STORED) {
             var omission = "there are more than " + MAX_STORED + " warnings";
-            list.add(Problem.warning(problem.file(), omission, "correct these to see the others"));
+            list.add(Problem.warning(problem.file(), omission, "correct the listed ones to see the others"));
         }
     }
 

@@ -48,7 +48,7 @@ public final class SweepWarnings {
         };
     }
 
-    /** Returns the warnings by rank. If there were several runs, each warning that depends on the seed names it. */
+    /** Returns the warnings by rank. If there were several runs, each warning names its seed. */
     public List<Warning> rankedWarnings() {
         return worstCases.values().stream()
                 .map(this::withSeed)
@@ -58,7 +58,6 @@ public final class SweepWarnings {
 
     private Warning withSeed(WorstCase worst) {
         var seeds = " (seed " + worst.seed + "; " + worst.runs + " of " + runs + " seeds have such a warning)";
-        boolean isAboutFile = worst.warning.kind() == WarningKind.UNCERTAIN_INPUT && worst.runs == runs;
-        return runs == 1 || isAboutFile ? worst.warning : worst.warning.withMessage(worst.warning.message() + seeds);
+        return runs == 1 ? worst.warning : worst.warning.withMessage(worst.warning.message() + seeds);
     }
 }

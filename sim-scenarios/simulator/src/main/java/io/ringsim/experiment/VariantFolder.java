@@ -3,14 +3,12 @@ package io.ringsim.experiment;
 import io.ringsim.file.Variant;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problem;
+import io.ringsim.report.InputWarnings;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.verdict.Warning;
-import io.ringsim.verdict.WarningKind;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -43,15 +41,7 @@ public record VariantFolder(
 
     /** Returns a result that also has the warnings about its input, except those that the run has repeated. */
     public RunResult withInputWarnings(RunResult result) {
-        var warnings = new ArrayList<>(result.warnings());
-        for (var problem : inputWarnings) {
-            var message = problem.file() + ": " + problem.what();
-            if (warnings.stream().noneMatch(known -> message.contains(known.message()))) {
-                warnings.add(Warning.of(WarningKind.UNCERTAIN_INPUT, message, problem.remedy())
-                        .withSubject(message));
-            }
-        }
-        return result.withWarnings(warnings);
+        return InputWarnings.addTo(result, inputWarnings);
     }
 
     /** Returns whether the run has a run folder with a report. */

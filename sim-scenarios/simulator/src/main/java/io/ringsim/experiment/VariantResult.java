@@ -5,6 +5,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.FolderFiles;
+import io.ringsim.report.InputWarnings;
 import io.ringsim.sweep.FailurePattern;
 import io.ringsim.sweep.SweepResult;
 import io.ringsim.verdict.Warning;
@@ -52,7 +53,7 @@ public final class VariantResult {
 
     private void accumulate(RunResult run, Map<Metric, SummaryStatistics> samples) {
         totals.add(run);
-        warnings.add(folder.withInputWarnings(run), folder.scenario());
+        warnings.add(run, folder.scenario());
         Map<Metric, Double> metrics = metricsOf(run);
         digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), FailurePattern.of(run), metrics));
         metrics.forEach((metric, value) ->
@@ -77,7 +78,7 @@ public final class VariantResult {
         return totals;
     }
 
-    /** Returns the warnings of the runs and of their file; see {@link SweepWarnings}. */
+    /** Returns the warnings of the runs; see {@link SweepWarnings}. */
     public List<Warning> warnings() {
         return warnings.rankedWarnings();
     }
@@ -87,7 +88,7 @@ public final class VariantResult {
         return Collections.unmodifiableMap(means);
     }
 
-    /** Returns the warnings of each variant's runs, and of each varied key that changed nothing, by rank. */
+    /** Returns the warnings of each file, of each variant's runs, and of each varied key that changed nothing, by rank. */
     public static List<Warning> warningsOf(List<VariantResult> variants) {
         var warnings = new ArrayList<Warning>();
         var byScenario = variants.stream()
@@ -96,9 +97,17 @@ public final class VariantResult {
         byScenario.forEach((name, scenarioVariants) -> {
             warnings.addAll(idleKeyWarnings(name, scenarioVariants));
             warnings.addAll(labeledWarnings(name, scenarioVariants));
+            warnings.addAll(fileWarnings(scenarioVariants));
         });
         warnings.sort(Warning.BY_RANK);
         return warnings;
+    }
+
+    private static List<Warning> fileWarnings(List<VariantResult> variants) {
+        var ofRuns = variants.stream()
+                .flatMap(variant -> variant.warnings().stream())
+                .toList();
+        return InputWarnings.missingFrom(ofRuns, variants.getFirst().folder.inputWarnings());
     }
 
     private static List<Warning> idleKeyWarnings(String scenario, List<VariantResult> variants) {

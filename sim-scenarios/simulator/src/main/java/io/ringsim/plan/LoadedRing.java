@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param cluster the facts from all imported files; present if {@code imported} is
  * @param version a phrase that says how the profile was detected, or empty if it was given
  * @param scenario present, together with {@code scenarioRing}, if the file is a scenario
- * @param readerWarnings the warnings about places in the files, and about the options
+ * @param readerWarnings the warnings about the files and options, which were printed when those were read
  */
 public record LoadedRing(
         String file,
@@ -112,11 +112,8 @@ public record LoadedRing(
     }
 
     public List<String> warnings() {
-        var warnings = new ArrayList<String>();
-        readerWarnings.forEach(problem -> warnings.add(problem.message()));
-        warnings.addAll(ofCluster(ImportedCluster::warnings));
-        warnings.addAll(Imports.unmodelledWarnings(this));
-        return warnings;
+        return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelledWarnings(this).stream())
+                .toList();
     }
 
     public List<ImportedCluster.Unknown> unknowns() {

@@ -15,6 +15,7 @@ import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Rehearsal;
 import io.ringsim.plan.Runbook;
 import io.ringsim.process.LoadRatio;
+import io.ringsim.report.InputWarnings;
 import io.ringsim.report.PlanSummary;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The JSON form of a plan. If the plan has several steps, {@code node} and {@code tokens} describe the first step,
@@ -166,8 +166,10 @@ record PlanJson(
 
     private static List<Warning> warnings(Forecast forecast, LoadedRing ring) {
         var inputWarnings = Risks.numberedWarnings(WarningKind.UNCERTAIN_INPUT, "input", ring.warnings());
-        return Stream.concat(forecast.warnings().stream(), inputWarnings.stream())
-                .toList();
+        var warnings = new ArrayList<>(forecast.warnings());
+        warnings.addAll(inputWarnings);
+        warnings.addAll(InputWarnings.missingFrom(warnings, ring.readerWarnings()));
+        return warnings;
     }
 
     private static List<StepJson> steps(Forecast forecast) {

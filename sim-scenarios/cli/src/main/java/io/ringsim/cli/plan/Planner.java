@@ -83,7 +83,7 @@ final class Planner {
                     search.map(Search::counts),
                     runner.report(),
                     shell.terminal());
-            runner.finish(printer.summary());
+            runner.finish(printer.summary(), loaded.readerWarnings());
         }
 
         files.maybeWriteScenario(shell, forecast.change().scenario());

@@ -145,9 +145,11 @@ final class RingOptions {
     /** Reads the ring, with the keyspaces that the options define or that can be inferred from the file. */
     LoadedRing read(String file, Shell shell) {
         Source source = shell.read(file);
-        return InputFileType.of(source) == InputFileType.SCENARIO
+        var ring = InputFileType.of(source) == InputFileType.SCENARIO
                 ? fromScenario(source, file)
                 : fromNodetool(source, file, shell);
+        shell.warn(ring.readerWarnings());
+        return ring;
     }
 
     private LoadedRing fromScenario(Source source, String file) {

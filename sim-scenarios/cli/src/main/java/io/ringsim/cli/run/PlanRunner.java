@@ -6,8 +6,10 @@ import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.input.Problem;
 import io.ringsim.plan.Rehearsal;
 import io.ringsim.report.FolderFiles;
+import io.ringsim.report.InputWarnings;
 import io.ringsim.report.PlanSummary;
 import io.ringsim.report.RunFolder;
 import io.ringsim.runtime.RealWorld;
@@ -90,8 +92,9 @@ public final class PlanRunner implements Rehearsal.Runner, AutoCloseable {
     }
 
     /** Writes the reports and the verdict of the run folder, if the plan has one. */
-    public void finish(PlanSummary plan) {
-        reported.ifPresent(result -> folder.orElseThrow().finish(result, Optional.of(plan)));
+    public void finish(PlanSummary plan, List<Problem> inputWarnings) {
+        reported.map(result -> InputWarnings.addTo(result, inputWarnings))
+                .ifPresent(result -> folder.orElseThrow().finish(result, Optional.of(plan)));
     }
 
     /** Finishes the run folder as undecided, unless {@link #finish} has been called. */

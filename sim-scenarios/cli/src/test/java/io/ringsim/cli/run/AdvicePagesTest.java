@@ -221,8 +221,8 @@ class AdvicePagesTest {
     @CsvSource(delimiter = '|', textBlock = """
         run @early.yaml --seeds 1..2                               | index.html            | before it reaches this step
         run @early.yaml --seeds 1..2                               | early/experiment.html | before it reaches this step
-        plan add --ring @negative.txt                              | plan/42/report.html   | negative.txt:6:
-        plan add --ring @status.txt --replication SimpleStrategy:9 | plan/42/report.html   | --replication SimpleStrategy:9:
+        plan add --ring @negative.txt                              | plan/42/report.html   | negative load -1 GiB
+        plan add --ring @status.txt --replication SimpleStrategy:9 | plan/42/report.html   | 9 replicas, but the ring has 4
         """)
     void soDoThePagesOfSweepsAndPlans(String line, String page, String warning, @TempDir Path out) throws Exception {
         Files.writeString(
@@ -231,7 +231,7 @@ class AdvicePagesTest {
 
         var ran = run(line, out);
 
-        assertThat(words(ran.out())).contains(words(warning));
+        assertThat(ran.err()).contains(warning);
         page().open(out.resolve(page).toUri());
         assertThat(evaluate("document.body.innerText")).contains(warning);
     }
