@@ -221,8 +221,8 @@ public final class Register {
     private Optional<Exemption> exemption(Guaranteed guarantee, Attempt read) {
         var write = requireNonNull(writesByValue.get(guarantee.version().number())).attempt;
         return ReadRules.excuseStaleView(guarantee.proof(), read)
-                .or(() -> losses.excuseFailedWrite(write, guarantee.proof(), read))
-                .or(() -> losses.excuseMiss(guarantee, read));
+                .or(() -> losses.excuseMiss(guarantee, read))
+                .or(() -> losses.excuseFailedWrite(write, guarantee.proof(), read));
     }
 
     /** Returns the write of a value, if there is one. */

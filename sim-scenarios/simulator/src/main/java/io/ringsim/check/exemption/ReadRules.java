@@ -5,12 +5,14 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Partition;
 import io.ringsim.history.RingHistory;
 import io.ringsim.history.RunHistory;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.Attempt;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -195,8 +197,8 @@ public final class ReadRules {
     /**
      * Returns why a read may miss a value that an earlier read has returned. This is allowed if the write failed while
      * one of the current replicas was pending: that replica may have finished streaming before the write, and read
-     * repair does not reach pending replicas. With the metadata log, read repair reaches enough pending replicas, so
-     * two quorum reads are never excused.
+     * repair does not reach pending replicas. The same holds for a replica that stays while the factor is lowered. With
+     * the metadata log, read repair reaches enough of them, so two quorum reads are never excused.
      */
     public Optional<Exemption> excuseFailedWrite(Attempt write, Attempt earlierRead, Attempt read) {
         boolean areQuorums = !BELOW_QUORUM.contains(earlierRead.request().level())
@@ -206,9 +208,18 @@ public final class ReadRules {
         }
         boolean wasPending = read.known().nodes().stream()
                 .anyMatch(node -> write.wasKnownReplica(node) && !earlierRead.wasKnownReplica(node));
-        return wasPending && !write.result().isSuccess()
-                ? Optional.of(Rule.FAILED_WRITE.because("the write failed while the key moved to a new replica"))
-                : Optional.empty();
+        boolean wasReadFromFormerReplicas = earlierRead.result() instanceof Attempt.Found found
+                && Collections.disjoint(found.replicas(), read.known().nodes());
+        boolean hasMoved = wasPending || (wasReadFromFormerReplicas && overlapsAlter(write));
+        return Rule.FAILED_WRITE.when(
+                hasMoved && !write.result().isSuccess(), "the write failed while the key moved to a new replica");
+    }
+
+    private boolean overlapsAlter(Attempt write) {
+        return history.operations().stream()
+                .filter(operation -> operation.hasRequestType(Alter.class) && operation.hasBegun())
+                .anyMatch(alter -> alter.startedAt().compareTo(write.ended()) <= 0
+                        && alter.endedAt().orElseGet(ring::now).compareTo(write.began()) >= 0);
     }
 
     /**
