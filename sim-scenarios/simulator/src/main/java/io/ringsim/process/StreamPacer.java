@@ -56,9 +56,14 @@ final class StreamPacer implements Pacer {
     /**
      * A sender that is faster than its link or receiver fills its window, which then bridges a short stall. Large steps lack
      * that reserve. Such a stream takes them only if it has this many windows, and only this many windows after a stall.
-     * A stream with a policy also begins with them, because the policy may stall it at any time.
      */
     private static final int WINDOWS_PER_STALL = 64;
+
+    /**
+     * A policy may stall a stream at any time, so the stream also begins with ordinary chunks. They absorb up to two
+     * windows of each cut in the policy's rate.
+     */
+    private static final int WINDOWS_PER_STALL_WITH_POLICY = 2 * WINDOWS_PER_STALL;
 
     /** More concurrent streams take large steps even if they are short, because their chunks would cost too many events. */
     private static final int SHORT_STREAMS_MAX = 8;
@@ -128,7 +133,7 @@ final class StreamPacer implements Pacer {
             this.sender = ring.node(flow.from());
             this.receiver = ring.node(flow.to());
             this.rest = rest;
-            this.ordinaryChunksLeft = hasPolicy ? chunksIn(WINDOWS_PER_STALL) : 0;
+            this.ordinaryChunksLeft = hasPolicy ? chunksAfterStall() : 0;
             if (condition(flow.from()).isPresent() || condition(flow.to()).isPresent()) {
                 ordinaryChunksLeft = Math.max(ordinaryChunksLeft, chunksIn(WINDOWS_AFTER_FAULT));
             }
@@ -138,7 +143,7 @@ final class StreamPacer implements Pacer {
         boolean pace(Rest next, LongConsumer callback) {
             stop();
             if (next.stalls() != rest.stalls()) {
-                ordinaryChunksLeft = chunksIn(WINDOWS_PER_STALL);
+                ordinaryChunksLeft = chunksAfterStall();
             }
             rest = next;
             boolean isEligible = isLarge() && ring.usesShortcut(Shortcut.LARGE_STEPS);
@@ -175,7 +180,11 @@ final class StreamPacer implements Pacer {
         }
 
         private long chunksAfterChange() {
-            return chunksIn(fillsWindow ? WINDOWS_PER_STALL : WINDOWS_AFTER_FAULT);
+            return fillsWindow ? chunksAfterStall() : chunksIn(WINDOWS_AFTER_FAULT);
+        }
+
+        private long chunksAfterStall() {
+            return chunksIn(hasPolicy ? WINDOWS_PER_STALL_WITH_POLICY : WINDOWS_PER_STALL);
         }
 
         private long chunksIn(int windows) {
