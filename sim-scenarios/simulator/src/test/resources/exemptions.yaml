@@ -2,6 +2,7 @@
 # Each entry is "NODES REPLICAS", followed by the other keys of the scenario.
 unsynced-write: |
   1 1
+  model: { commitlog_sync: periodic(10s) }
   workload: { mix: { writes: 100% }, rate: 5/s, for: 4s, requests: 20 }
   timeline: [{ at: 5s, fault: crash, node: n1, restart_after: 1s }]
 lost-disk: |
@@ -16,12 +17,14 @@ bit-rot: |
   timeline: [{ at: 1s, fault: bit-rot, node: n2, files: 1 }]
 former-replica: |
   3 2
-  workload: { mix: { writes: 100% }, requests: 30, consistency: ALL }
+  model: { max_hint_window: 0s }
+  workload: { mix: { writes: 100% }, requests: 30, consistency: { write: ONE, read: ALL }, coordinators: [n3] }
   timeline:
-    - { at: 10s, do: alter, node: n1, replication_factor: 1 }
-    - { at: 20s, do: cleanup, node: all }
-    - { at: 40s, do: alter, node: n1, replication_factor: 2 }
-  expect: [{ violated: every replica holds its ranges }]
+    - { at: 0s, fault: loss, message: MUTATION, from: n3, for: 11s }
+    - { at: 12s, do: bootstrap, node: n4, auto_bootstrap: false }
+    - { after: previous, do: cleanup, node: n3 }
+    - { after: previous, do: decommission, node: n4 }
+  expect: [{ documented_data_loss: true }, { violated: every replica holds its ranges }]
 dead-replica: |
   3 2
   workload: { mix: { writes: 100% }, requests: 30, consistency: { write: ONE, read: ALL }, coordinators: [n3] }
@@ -48,11 +51,13 @@ not-streamed: |
   workload: { mix: { writes: 100% }, requests: 30 }
   timeline: [{ at: 10s, do: bootstrap, node: n4, auto_bootstrap: false }]
 altered-replication: |
-  3 1
-  workload: { rate: 5/s, keys: { count: 10 } }
+  3 3
+  model: { max_hint_window: 0s }
+  workload: { clients: 10, rate: 5/s, keys: { count: 30 }, for: 40s, consistency: ONE, coordinators: [n3] }
   timeline:
-    - { at: 10s, do: alter, node: n1, replication_factor: 3 }
-    - { at: 30s, do: repair, node: all }
+    - { at: 0s, fault: loss, message: MUTATION, from: n3, for: 40s }
+    - { at: 0s, fault: delay, message: CHUNK, latency: 10s, for: 20s }
+    - { at: 5s, do: alter, node: n1, replication_factor: 1 }
 inconsistent-movement: |
   3 3
   model: { consistent_range_movement: false, max_hint_window: 0s }
@@ -71,6 +76,7 @@ restored-snapshot: |
     - { at: 20s, do: read, table: items, node: n1 }
 expected-loss: |
   1 1
+  model: { commitlog_sync: periodic(10s) }
   workload: { mix: { writes: 100% }, rate: 5/s, for: 4s, requests: 20 }
   timeline: [{ at: 5s, fault: crash, node: n1, restart_after: 1s }]
 hints-disabled: |
@@ -93,26 +99,29 @@ stranded-hint: |
     - { at: 15s, fault: kill, node: n1 }
 loss-at-source: |
   4 3
+  model: { commitlog_sync: periodic(10s) }
   workload: { mix: { writes: 100% }, rate: 10/s, requests: 30, consistency: ALL }
   timeline:
     - { at: 5s, fault: crash, node: n4, restart_after: 1s }
     - { at: 30s, do: decommission, node: n4 }
 moved-during-repair: |
   4 3
+  model: { max_hint_window: 0s }
   workload: { mix: { writes: 100% }, requests: 30 }
   timeline:
     - { at: 10s, do: repair, node: all }
-    - { at: 20s, do: alter, node: n1, replication_factor: 4 }
+    - { at: 20s, do: bootstrap, node: n5, auto_bootstrap: false }
   expect: [{ violated: every replica holds its ranges }]
 unfinished-refill: |
-  3 1
+  3 2
   timeline:
-    - { at: 1s, do: alter, node: n1, replication_factor: 2 }
-    - { at: 10s, fault: kill, node: n3, restart_after: 1m }
-    - { at: 40s, do: repair, node: n1 }
-  expect: [{ operation: repair n1, outcome: refused }]
+    - { at: 1s, do: bootstrap, node: n4, auto_bootstrap: false }
+    - { at: 30s, fault: kill, node: n3, restart_after: 1m }
+    - { at: 60s, do: repair, node: n4 }
+  expect: [{ operation: repair n4, outcome: refused }]
 lost-batchlog: |
   3 1
+  model: { commitlog_sync: periodic(10s) }
   workload: { clients: 20, rate: 40/s, mix: { writes: 100%, batches: 100% }, keys: { count: 200 }, requests: 60, retries: 0, coordinators: [n1] }
   timeline:
     - { at: 0s, fault: loss, message: MUTATION, from: n1, for: 1s }
@@ -170,7 +179,7 @@ broken-connection: |
   keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { data_per_node: 20MiB } } } }
   model: { stream_throughput_outbound: 2MiB/s, stream_entire_sstables: false, streaming_socket_timeout: 2500ms, phi_convict_threshold: 16 }
   timeline:
-    - { at: 1s, do: rebuild, node: n3, retry: 4s }
+    - { at: 1s, do: rebuild, node: n3, retry: 4500ms }
     - { at: 2s, fault: partition, between: [[n3], [n1, n2]], for: 6600ms }
 corrupt-transfer: |
   4 3
@@ -191,12 +200,13 @@ disk-too-small: |
   expect: [{ operation: decommission n3, outcome: failed }]
 regained-range: |
   3 3
-  keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { data_per_node: 200MiB } } } }
-  model: { stream_throughput_outbound: 2MiB/s, stream_entire_sstables: false, storage: { gc_grace: 2s } }
+  keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { data_per_node: 200MiB, sstables: 40 } } } }
+  model: { stream_throughput_outbound: 1MiB/s, stream_entire_sstables: false, storage: { gc_grace: 2s } }
   timeline:
     - { at: 1s, do: rebuild, node: n3, retry: 30s }
-    - { at: 20s, do: alter, node: n1, replication_factor: 1 }
-    - { at: 30s, do: alter, node: n1, replication_factor: 3, retry: 30s }
+    - { at: 5s, do: bootstrap, node: n4, auto_bootstrap: false }
+    - { after: previous, wait: 5s, do: decommission, node: n4, retry: 30s }
+    - { after: previous, do: repair, node: [n1, n2, n3], retry: 30s }
 aborted-replacement: |
   4 3
   keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { data_per_node: 200MiB } } } }
@@ -205,6 +215,22 @@ aborted-replacement: |
     - { at: 1s, fault: kill, node: n4 }
     - { at: 40s, do: replace, dead: n4, node: n5, retry: 30s }
     - { at: 130s, do: remove, node: n4, retry: 30s }
+superseded-alter: |
+  3 2
+  keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 200MiB } } } }
+  model: { stream_throughput_outbound: 1MiB/s, stream_entire_sstables: false }
+  timeline:
+    - { at: 1s, do: alter, node: n1, replication_factor: 3, retry: 30s }
+    - { at: 10s, do: alter, node: n2, replication_factor: 2 }
+yielded-repair: |
+  3 3
+  membership: akka-cluster
+  ring: { datacenters: { dc1: { nodes: 3, num_tokens: 4 } }, host_config: "ringsim.host.repair-interval = 40s" }
+  model: { max_hint_window: 0s, stream_throughput_outbound: 1KiB/s, stream_entire_sstables: false }
+  workload: { mix: { writes: 100% }, rate: 10/s, requests: 20, value: 2KiB, coordinators: [n1] }
+  timeline:
+    - { at: 0s, fault: loss, message: MUTATION, to: n3, for: 3s }
+    - { when: n3 streams, wait: 1s, do: cleanup, node: all }
 outdated-ring: |
   3 3
   keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { data_per_node: 200MiB } } } }

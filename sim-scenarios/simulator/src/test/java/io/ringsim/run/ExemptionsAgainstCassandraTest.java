@@ -1,6 +1,7 @@
 package io.ringsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.ringsim.check.exemption.Rule;
 import io.ringsim.file.ScenarioReader;
@@ -9,6 +10,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows for each rule of profile {@code ringsim} that Cassandra 5.0 needs it too, or that the pages list the trade-off. */
 @Tag("full")
+@Tag("agent")
 class ExemptionsAgainstCassandraTest {
     private static final Path PAGES = Path.of(System.getProperty("ringsim.root"), "docs/reference");
 
@@ -40,6 +43,12 @@ class ExemptionsAgainstCassandraTest {
         return Stream.of(Rule.values()).filter(rule -> ofRingsim.contains("| `" + rule + "` |"));
     }
 
+    @ParameterizedTest
+    @MethodSource("rules")
+    void eachRuleHasAValidScenario(Rule rule) {
+        assertThatCode(() -> read(rule, "ringsim")).doesNotThrowAnyException();
+    }
+
     @Tag("nightly")
     @ParameterizedTest
     @MethodSource("rules")
@@ -53,9 +62,7 @@ class ExemptionsAgainstCassandraTest {
     }
 
     private static boolean isUsed(Rule rule, String profile, int seeds) throws IOException {
-        var overrides = List.of("profile=" + profile, "model.ring_delay=5s");
-        var scenario = ScenarioReader.read(
-                Source.of(rule + ".yaml", scenarioOf(rule)), Path.of("."), overrides, new Problems());
+        var scenario = read(rule, profile);
         for (int seed = 1; seed <= seeds; seed++) {
             var run = new RingRunner().run(scenario, seed, RunListener.SILENT);
             assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
@@ -66,6 +73,12 @@ class ExemptionsAgainstCassandraTest {
             }
         }
         return false;
+    }
+
+    private static Scenario read(Rule rule, String profile) throws IOException {
+        var overrides = List.of("profile=" + profile, "model.ring_delay=5s");
+        return ScenarioReader.read(
+                Source.of(rule + ".yaml", scenarioOf(rule)), Path.of("."), overrides, new Problems());
     }
 
     private static String scenarioOf(Rule rule) throws IOException {
