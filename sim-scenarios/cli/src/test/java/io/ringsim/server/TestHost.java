@@ -7,6 +7,7 @@ import io.ringsim.cli.Main;
 import io.ringsim.runtime.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +75,7 @@ final class TestHost {
               rack = %s
               nodes = %d
               keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
-              admin { address = "%s", port = %d, token-file = "%s", tls-required = off }
+              admin { address = "%s", port = %d, token-file = "%s" }
               ring-delay = 2s
               internode-tls.secret-file = ${ringsim.host.admin.token-file}
             }
@@ -88,6 +90,9 @@ final class TestHost {
                         place.address(),
                         place.admin(),
                         folder.resolve("token")));
+        if (!InetAddress.ofLiteral(place.address()).isLoopbackAddress()) {
+            Files.writeString(host.config(), "ringsim.host.admin.tls-required = off\n", StandardOpenOption.APPEND);
+        }
         return host;
     }
 
