@@ -114,6 +114,7 @@ public record StreamChecks(
                 sessions,
                 operations(),
                 ring.deployment().usesDataChannels(),
+                scenario.model().streaming().sendsKeepAlives(),
                 ProtocolRules.of(ring).causesOfOutdatedRing(),
                 tuning.engine().streamsSurviveSchemaChanges(),
                 ring::mayLackRemovedRanges);

@@ -156,7 +156,10 @@ public enum Rule {
     OUTDATED_RING,
 
     /** A table that it streamed was created, dropped or truncated during a stream session of a Cassandra profile. */
-    TABLE_CHANGED_DURING_STREAM;
+    TABLE_CHANGED_DURING_STREAM,
+
+    /** A session of a profile without keep-alive messages timed out, while an end was sending in other sessions too. */
+    NO_KEEP_ALIVE;
 
     /**
      * Returns an exemption under this rule.

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param sessions all sessions of the run, in the order of their ends
  * @param operations the operations of the run that have begun
  * @param usesDataChannels whether files go over TCP, where corruption also hits the handshake and the framing
+ * @param sendsKeepAlives whether an end sends messages while it has nothing else to say
  * @param causesOfOutdatedRing the causes by which a session can fail because an end has an outdated ring
  * @param survivesSchemaChanges whether the profile promises that a session continues if one of its tables changes
  * @param mayLackRemovedRanges tests whether a node may have lacked the ranges of a removed node at a time
@@ -42,6 +43,7 @@ public record StreamRules(
         List<SessionRun> sessions,
         List<Operation> operations,
         boolean usesDataChannels,
+        boolean sendsKeepAlives,
         Set<FailureCause> causesOfOutdatedRing,
         boolean survivesSchemaChanges,
         BiPredicate<NodeId, Duration> mayLackRemovedRanges) {
@@ -74,7 +76,8 @@ public record StreamRules(
                 .or(() -> supersededAlter(session))
                 .or(() -> yieldedRepair(session))
                 .or(() -> outdatedRing(session))
-                .or(() -> changedTable(session));
+                .or(() -> changedTable(session))
+                .or(() -> busyEnd(session));
     }
 
     /** Returns why a bootstrap with consistent range movement need not stream a range from the replica that loses it. */
@@ -286,6 +289,30 @@ public record StreamRules(
         }
         return session.changedTable()
                 .map(table -> Rule.TABLE_CHANGED_DURING_STREAM.because(table + " was created, dropped or truncated"));
+    }
+
+    /**
+     * Before Cassandra 3.10, a session is silent while it waits for a throttle that other sessions use, and can time out
+     * (CASSANDRA-11841).
+     */
+    private Optional<Exemption> busyEnd(Failure session) {
+        if (sendsKeepAlives || !session.causes().contains(FailureCause.CONNECTION)) {
+            return Optional.empty();
+        }
+        return Stream.of(session.node(), session.peer())
+                .filter(end -> countSendingSessions(end, session) > 1)
+                .findFirst()
+                .map(end -> Rule.NO_KEEP_ALIVE.because(end + " was sending in several sessions"));
+    }
+
+    /** Counts the sessions in which a node sent files, and which were open together with the failed one. */
+    private long countSendingSessions(NodeId sender, Failure failed) {
+        return sessions.stream()
+                .filter(run -> run.started().compareTo(failed.failedAt()) < 0
+                        && run.ended().compareTo(failed.openedAt()) > 0)
+                .filter(run -> (run.node().equals(sender) && run.bytesSent() > 0)
+                        || (run.peer().equals(sender) && run.bytesReceived() > 0))
+                .count();
     }
 
     private Optional<Exemption> excuseByFault(Rule rule, Predicate<Period> explains) {

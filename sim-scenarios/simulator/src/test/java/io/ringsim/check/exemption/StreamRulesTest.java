@@ -45,6 +45,7 @@ class StreamRulesTest {
     private int rejectedFiles;
     private String plan = "plan";
     private boolean usesDataChannels;
+    private boolean sendsKeepAlives = true;
     private boolean isCassandra = true;
 
     private Duration delay = Duration.ZERO;
@@ -84,6 +85,7 @@ class StreamRulesTest {
                         earlier,
                         operations,
                         usesDataChannels,
+                        sendsKeepAlives,
                         protocol.causesOfOutdatedRing(),
                         !isCassandra,
                         (node, time) -> false)
@@ -279,6 +281,25 @@ class StreamRulesTest {
 
         plan = "n1-1-3";
         assertThat(ruleFor(FailureCause.CANCELLED)).isEmpty();
+    }
+
+    @Test
+    void aTimeoutIsExcusedOnlyWithoutKeepAlivesAndIfAnEndSendsInAnotherSession() {
+        sendsKeepAlives = false;
+        earlier.add(sentByN1(N2, 100, 160));
+        earlier.add(sentByN1(new NodeId("n8"), 10, 90));
+        assertThat(ruleFor(FailureCause.CONNECTION)).isEmpty();
+
+        earlier.add(sentByN1(new NodeId("n9"), 100, 200));
+        assertThat(ruleFor(FailureCause.CONNECTION)).contains(Rule.NO_KEEP_ALIVE);
+        assertThat(ruleFor(FailureCause.OTHER)).isEmpty();
+
+        sendsKeepAlives = true;
+        assertThat(ruleFor(FailureCause.CONNECTION)).isEmpty();
+    }
+
+    private static SessionRun sentByN1(NodeId peer, int from, int until) {
+        return new SessionRun(N1, peer, "", "", ofSeconds(from), ofSeconds(until), 1, 0, 10, 0, 0, "plan", 0, 0, 0);
     }
 
     @Test
