@@ -144,7 +144,7 @@ final class RelationCase {
             case "alter" ->
                 then(
                         "do: alter, node: n4, keyspace: ks, dc: dc1, replication_factor: " + (factor + 1),
-                        "do: repair, node: all");
+                        "do: repair, node: all, retry: 10s"); // a repair fails if a fault gets a replica marked down
             case "snapshot" ->
                 then("do: flush, node: n4", "do: snapshot, node: n4, tag: a", "do: clear-snapshot, node: n4, tag: a");
             case "rolling-restart" -> then("do: rolling-restart, node: [n3, n4]");

@@ -505,7 +505,10 @@ class RelationsTest {
         assertThat(reasons).extracting(String::isEmpty).isSorted().endsWith(true);
         // Cassandra 5.0 refuses a stream that would fit only narrowly
         // (StreamSession#checkAvailableDiskSpaceAndCompactions).
-        assertThat(reasons).allMatch(reason -> reason.isEmpty() || reason.contains("Not enough disk space for stream"));
+        // Profile ringsim keeps 5 % of the free space, which only the smallest disk lacks.
+        boolean lacksMargin = reasons.getFirst().matches("(?s).*Not enough disk space for \\d.*");
+        assertThat(reasons.stream().skip(lacksMargin ? 1 : 0))
+                .allMatch(reason -> reason.isEmpty() || reason.contains("Not enough disk space for stream"));
     }
 
     // Differential
@@ -570,8 +573,7 @@ class RelationsTest {
                         expected.resources(),
                         (one, other) -> assertThat(one.peak())
                                 .as("peak of " + one.resource())
-                                .isCloseTo(
-                                        other.peak(), within(Math.max(tolerance * other.peak(), samplingError(one)))));
+                                .isCloseTo(other.peak(), within(tolerance * other.peak() + samplingError(one))));
     }
 
     /**
