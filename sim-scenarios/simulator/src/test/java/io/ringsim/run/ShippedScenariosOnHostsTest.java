@@ -143,6 +143,10 @@ class ShippedScenariosOnHostsTest {
             assertThatThrownBy(() -> runOnHosts(file)).hasMessageContaining("only membership cluster sends");
             return;
         }
+        if (file.endsWith("returning-node-ringsim.yaml")) {
+            assertThatThrownBy(() -> runOnHosts(file)).hasMessageContaining("the start of a whole host has no outcome");
+            return;
+        }
         var run = runOnHosts(file);
 
         // The tutorial shows a failed expectation with this scenario.
