@@ -232,6 +232,7 @@ final class SessionLifecycle {
 
     /** A pause explains a lack of content, and also a lack of messages if the peer sends no keep-alives. */
     private Behavior<Command> failByTimeout(SessionTimeout timeout) {
+        recorder.markTimedOut();
         if (setup.settings().resumesStreams() && timeouts.isPeerSilent()) {
             return fail(FailureCause.CONNECTION, setup.peer() + ": " + timeout.reason());
         }

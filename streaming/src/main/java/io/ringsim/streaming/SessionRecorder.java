@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -38,6 +39,8 @@ public final class SessionRecorder {
     private Supplier<Optional<SessionTimeout>> nextTimeout = Optional::empty;
     private @Nullable SessionRecord finalRecord;
     private boolean isFailedByPolicy;
+    private boolean hasTimedOut;
+    private @Nullable Future<?> reservation;
     private boolean keepsFiles;
 
     /** The headers of the incoming files that are not durable, if the session keeps its files. */
@@ -72,6 +75,24 @@ public final class SessionRecorder {
 
     synchronized void markFailedByPolicy() {
         isFailedByPolicy = finalRecord == null;
+    }
+
+    /** Returns whether this end has failed because it waited too long for its peer. */
+    public synchronized boolean hasTimedOut() {
+        return hasTimedOut;
+    }
+
+    synchronized void markTimedOut() {
+        hasTimedOut = true;
+    }
+
+    /** Returns whether this end has content that waits for the node's throughput limits. */
+    public synchronized boolean isThrottled() {
+        return reservation != null && !reservation.isDone();
+    }
+
+    synchronized void onReserved(Future<?> latest) {
+        reservation = latest;
     }
 
     synchronized void markKeepingFiles() {

@@ -96,6 +96,7 @@ final class SessionStreams {
         var allowed = limits.throttles()
                 .reserve(piece.file().file(), piece.length(), wire.toOtherDatacenter(), this::schedule);
         reservation = allowed;
+        wire.recorder().onReserved(allowed);
         if (isClosing()) {
             allowed.cancel(/* mayInterruptIfRunning= */ false);
         }

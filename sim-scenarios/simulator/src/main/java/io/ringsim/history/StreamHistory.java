@@ -54,6 +54,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
      * @param hadDifferentRings whether the ends had different views of the ring when the session opened
      * @param rejectedFiles how often an end has found a received file corrupt
      * @param isOutdatedSuccessor whether the session succeeds another, and the rings of its ends have changed since that began
+     * @param hasTimedOutAtThrottle whether the first end failed by a timeout while content waited for the throttle
      */
     public record Failure(
             String plan,
@@ -67,7 +68,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             Optional<TableId> changedTable,
             boolean hadDifferentRings,
             int rejectedFiles,
-            boolean isOutdatedSuccessor) {}
+            boolean isOutdatedSuccessor,
+            boolean hasTimedOutAtThrottle) {}
 
     /**
      * A connection that the network reported as lost, or on which nothing that one end sent in the session arrived.
@@ -98,6 +100,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         private int ringVersion;
 
         private boolean isOutdatedSuccessor;
+        private boolean hasTimedOutAtThrottle;
         private @Nullable Duration failedAt;
         /** An end that could not take part when the session opened, if there was one. */
         private @Nullable NodeId absentEnd;
@@ -164,6 +167,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
                     recordFirstLostConnection(session);
                 }
                 recordChangedTables(session);
+                session.hasTimedOutAtThrottle =
+                        ring.streams().hasTimedOutAtThrottle(step.session(), step.node(), step.peer());
                 session.isOutdatedSuccessor = key.attempt() > 0
                         && session.ends.stream().anyMatch(end -> ringVersionOf(end) > session.ringVersion);
                 openSessions.remove(key);
@@ -341,6 +346,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
                 Optional.ofNullable(session.changedTable),
                 areDifferent(session.views),
                 session.rejectedFiles,
-                session.isOutdatedSuccessor);
+                session.isOutdatedSuccessor,
+                session.hasTimedOutAtThrottle);
     }
 }

@@ -7,6 +7,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.SessionRecord;
+import io.ringsim.streaming.SessionId;
 import io.ringsim.streaming.SessionRecorder;
 import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.SessionTimeout;
@@ -97,6 +98,15 @@ public final class StreamLedger {
             case COMPLETE, FAILED -> close(end);
             default -> {}
         }
+    }
+
+    /** Returns whether an end that is failing has timed out, while either end has content that waits for the throttle. */
+    public boolean hasTimedOutAtThrottle(SessionId session, NodeId node, NodeId peer) {
+        var failing = endsById.get(session.endAt(node, peer));
+        var other = endsById.get(session.endAt(peer, node));
+        return failing != null
+                && failing.recorder.hasTimedOut()
+                && (failing.recorder.isThrottled() || (other != null && other.recorder.isThrottled()));
     }
 
     private void close(End end) {

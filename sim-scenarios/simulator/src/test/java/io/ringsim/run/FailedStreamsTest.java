@@ -144,6 +144,21 @@ class FailedStreamsTest {
     }
 
     @Test
+    void onlyATimeoutAtTheThrottleIsExcusedWithoutKeepAlives() {
+        var slow = parse(REBUILD, "profile=2.1", "model.streaming_socket_timeout=2s");
+        var slowNetwork = parse(
+                REBUILD,
+                "profile=2.1",
+                "model.streaming_socket_timeout=2s",
+                "model.stream_throughput_outbound=1GiB/s",
+                "model.network.bandwidth=100B/s");
+
+        assertExcused(new RingRunner().run(slow, 1, RunListener.SILENT), Rule.NO_KEEP_ALIVE);
+        assertNotExcused(withBug("", "profile=2.1"));
+        assertNotExcused(new RingRunner().run(slowNetwork, 1, RunListener.SILENT));
+    }
+
+    @Test
     void aFaultThatBeginsAfterTheFailureDoesNotExcuseIt() {
         assertNotExcused(withBug("  - { at: 22100ms, fault: partition, between: [n3, [n1, n2]], for: 1s }"));
     }

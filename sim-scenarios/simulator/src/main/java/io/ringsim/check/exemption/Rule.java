@@ -158,7 +158,7 @@ public enum Rule {
     /** A table that it streamed was created, dropped or truncated during a stream session of a Cassandra profile. */
     TABLE_CHANGED_DURING_STREAM,
 
-    /** A session of a profile without keep-alive messages timed out, while an end was sending in other sessions too. */
+    /** A session of a profile without keep-alive messages timed out, while its content waited for the throttle. */
     NO_KEEP_ALIVE;
 
     /**

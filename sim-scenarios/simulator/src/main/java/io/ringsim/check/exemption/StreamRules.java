@@ -77,7 +77,7 @@ public record StreamRules(
                 .or(() -> yieldedRepair(session))
                 .or(() -> outdatedRing(session))
                 .or(() -> changedTable(session))
-                .or(() -> busyEnd(session));
+                .or(() -> noKeepAlive(session));
     }
 
     /** Returns why a bootstrap with consistent range movement need not stream a range from the replica that loses it. */
@@ -291,28 +291,10 @@ public record StreamRules(
                 .map(table -> Rule.TABLE_CHANGED_DURING_STREAM.because(table + " was created, dropped or truncated"));
     }
 
-    /**
-     * Before Cassandra 3.10, a session is silent while it waits for a throttle that other sessions use, and can time out
-     * (CASSANDRA-11841).
-     */
-    private Optional<Exemption> busyEnd(Failure session) {
-        if (sendsKeepAlives || !session.causes().contains(FailureCause.CONNECTION)) {
-            return Optional.empty();
-        }
-        return Stream.of(session.node(), session.peer())
-                .filter(end -> countSendingSessions(end, session) > 1)
-                .findFirst()
-                .map(end -> Rule.NO_KEEP_ALIVE.because(end + " was sending in several sessions"));
-    }
-
-    /** Counts the sessions in which a node sent files, and which were open together with the failed one. */
-    private long countSendingSessions(NodeId sender, Failure failed) {
-        return sessions.stream()
-                .filter(run -> run.started().compareTo(failed.failedAt()) < 0
-                        && run.ended().compareTo(failed.openedAt()) > 0)
-                .filter(run -> (run.node().equals(sender) && run.bytesSent() > 0)
-                        || (run.peer().equals(sender) && run.bytesReceived() > 0))
-                .count();
+    /** Before Cassandra 3.10, a session is silent while it waits for the throttle, and can time out (CASSANDRA-11841). */
+    private Optional<Exemption> noKeepAlive(Failure session) {
+        return Rule.NO_KEEP_ALIVE.when(
+                !sendsKeepAlives && session.hasTimedOutAtThrottle(), "the content was waiting for the throttle");
     }
 
     private Optional<Exemption> excuseByFault(Rule rule, Predicate<Period> explains) {

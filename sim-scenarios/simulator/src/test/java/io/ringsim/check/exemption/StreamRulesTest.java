@@ -46,6 +46,7 @@ class StreamRulesTest {
     private String plan = "plan";
     private boolean usesDataChannels;
     private boolean sendsKeepAlives = true;
+    private boolean hasTimedOutAtThrottle;
     private boolean isCassandra = true;
 
     private Duration delay = Duration.ZERO;
@@ -78,7 +79,8 @@ class StreamRulesTest {
                 changedTable,
                 hadDifferentRings,
                 rejectedFiles,
-                /* isOutdatedSuccessor= */ false);
+                /* isOutdatedSuccessor= */ false,
+                hasTimedOutAtThrottle);
         var protocol = isCassandra ? new GossipRules() : new LogRules(RingSettings.defaults());
         return new StreamRules(
                         faults,
@@ -284,22 +286,15 @@ class StreamRulesTest {
     }
 
     @Test
-    void aTimeoutIsExcusedOnlyWithoutKeepAlivesAndIfAnEndSendsInAnotherSession() {
+    void aTimeoutAtTheThrottleIsExcusedOnlyWithoutKeepAlives() {
+        hasTimedOutAtThrottle = true;
+        assertThat(ruleFor(FailureCause.CONNECTION)).isEmpty();
+
         sendsKeepAlives = false;
-        earlier.add(sentByN1(N2, 100, 160));
-        earlier.add(sentByN1(new NodeId("n8"), 10, 90));
-        assertThat(ruleFor(FailureCause.CONNECTION)).isEmpty();
-
-        earlier.add(sentByN1(new NodeId("n9"), 100, 200));
         assertThat(ruleFor(FailureCause.CONNECTION)).contains(Rule.NO_KEEP_ALIVE);
-        assertThat(ruleFor(FailureCause.OTHER)).isEmpty();
 
-        sendsKeepAlives = true;
+        hasTimedOutAtThrottle = false;
         assertThat(ruleFor(FailureCause.CONNECTION)).isEmpty();
-    }
-
-    private static SessionRun sentByN1(NodeId peer, int from, int until) {
-        return new SessionRun(N1, peer, "", "", ofSeconds(from), ofSeconds(until), 1, 0, 10, 0, 0, "plan", 0, 0, 0);
     }
 
     @Test
