@@ -12,6 +12,11 @@ import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunListener;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.ring.NodeId;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.KnownReplicas;
+import io.ringsim.workload.Version;
+import io.ringsim.workload.WorkloadRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,12 +44,33 @@ class AlterExemptionsTest {
 
     private static final String ALTER = "  - { at: %ds, do: alter, node: n1, replication_factor: %d }\n";
 
+    private static final NodeId N1 = new NodeId("n1");
+    private static final NodeId N2 = new NodeId("n2");
+
     /** The rules of a finished run, and the partition of its clients. */
     private record Judge(ReadRules rules, PartitionId partition, Duration now) {
         Optional<Exemption> mayMissWriteAt(int second, ConsistencyLevel reader) {
             var at = Duration.ofSeconds(second);
             var write = AcknowledgedWrite.atQuorum(partition, at, at, copy -> false);
             return rules.excuseMiss(write, new Reach(reader, "dc1"), Duration.ZERO, now, now);
+        }
+
+        /** A write fails, a read at ONE finds it on n2, and then the key has only n1. */
+        Optional<Exemption> mayMissFailedWrite(int from, int until) {
+            var write = new WorkloadRequest.Write(1, 0, ConsistencyLevel.ONE, new Version(1, false, 1));
+            var read = new WorkloadRequest.Read(2, 0, ConsistencyLevel.ONE);
+            return rules.excuseFailedWrite(
+                    partition,
+                    attempt(write, List.of(N1, N2), from, until, Attempt.ClientTimeout.INSTANCE),
+                    attempt(read, List.of(N1, N2), until, until, new Attempt.Found(1, List.of(N2))),
+                    attempt(read, List.of(N1), 69, 69, new Attempt.Found(Attempt.Found.NOTHING, List.of(N1))));
+        }
+
+        private static Attempt attempt(
+                WorkloadRequest request, List<NodeId> replicas, int from, int until, Attempt.Result result) {
+            var known = new KnownReplicas(0, replicas, List.of());
+            return new Attempt(
+                    1, request, N1, "dc1", known, Duration.ofSeconds(from), Duration.ofSeconds(until), result);
         }
 
         Optional<Exemption> mayMissIncrements(int missing, int... seconds) {
@@ -116,6 +142,16 @@ class AlterExemptionsTest {
             assertThat(judge.mayMissIncrements(1, 1)).isEmpty();
             assertThat(judge.rules().excuseNonLinearizable(judge.partition(), Duration.ZERO))
                     .isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3, false"})
+    void aFailedWriteMayVanishOnlyIfItOverlapsALowerFactor(int factor, boolean isExcused) {
+        after("ringsim", 2, ALTER.formatted(5, factor), judge -> {
+            assertThat(judge.mayMissFailedWrite(4, 6).isPresent()).isEqualTo(isExcused);
+            assertThat(judge.mayMissFailedWrite(1, 2)).isEmpty();
+            assertThat(judge.mayMissFailedWrite(60, 62)).isEmpty();
         });
     }
 

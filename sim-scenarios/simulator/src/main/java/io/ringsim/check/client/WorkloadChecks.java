@@ -402,7 +402,7 @@ public final class WorkloadChecks implements AttemptObserver {
     private final class RegisterLosses implements Register.Losses {
         @Override
         public Optional<Exemption> excuseFailedWrite(Attempt write, Attempt earlierRead, Attempt read) {
-            return rules.excuseFailedWrite(write, earlierRead, read);
+            return rules.excuseFailedWrite(writes.partition(read.request().key()), write, earlierRead, read);
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.ringsim.check.exemption.ReplicaOverlap.Reach;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.history.RunHistory;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.TrackedOperation;
@@ -131,9 +132,28 @@ record AlterRules(RunHistory history) {
 
     /** Returns whether an alter has taken replicas from the key of a write since the write began, without streaming. */
     boolean isLoweredSince(AcknowledgedWrite write) {
-        var strategies = strategiesSince(write.partition(), write.began());
+        return !streams() && hasLostReplicas(write.partition(), write.began());
+    }
+
+    /** Returns whether an alter of a key's keyspace ran between two times, and the key has lost replicas since the first. */
+    boolean isBeingLowered(PartitionId partition, Duration from, Duration until) {
+        var keyspace = partition.table().keyspace();
+        return hasLostReplicas(partition, from)
+                && history.operations().stream()
+                        .filter(operation -> operation
+                                .request(Alter.class)
+                                .filter(alter ->
+                                        alter.keyspace().orElse(keyspace).equals(keyspace))
+                                .isPresent())
+                        .anyMatch(alter -> alter.hasBegun()
+                                && alter.startedAt().compareTo(until) <= 0
+                                && alter.endedAt().orElseGet(this::now).compareTo(from) >= 0);
+    }
+
+    private boolean hasLostReplicas(PartitionId partition, Duration since) {
+        var strategies = strategiesSince(partition, since);
         int factor = strategies.get(0).replicationFactor(history.ring().design().ring());
-        return !streams() && overlapOf(strategies).commonReplicas(Reach.ALL, Reach.ALL) < factor;
+        return overlapOf(strategies).commonReplicas(Reach.ALL, Reach.ALL) < factor;
     }
 
     /**

@@ -5,7 +5,6 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Partition;
 import io.ringsim.history.RingHistory;
 import io.ringsim.history.RunHistory;
-import io.ringsim.operation.Alter;
 import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
@@ -200,7 +199,8 @@ public final class ReadRules {
      * repair does not reach pending replicas. The same holds for a replica that stays while the factor is lowered. With
      * the metadata log, read repair reaches enough of them, so two quorum reads are never excused.
      */
-    public Optional<Exemption> excuseFailedWrite(Attempt write, Attempt earlierRead, Attempt read) {
+    public Optional<Exemption> excuseFailedWrite(
+            PartitionId partition, Attempt write, Attempt earlierRead, Attempt read) {
         boolean areQuorums = !BELOW_QUORUM.contains(earlierRead.request().level())
                 && !BELOW_QUORUM.contains(read.request().level());
         if (areQuorums && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
@@ -210,16 +210,10 @@ public final class ReadRules {
                 .anyMatch(node -> write.wasKnownReplica(node) && !earlierRead.wasKnownReplica(node));
         boolean wasReadFromFormerReplicas = earlierRead.result() instanceof Attempt.Found found
                 && Collections.disjoint(found.replicas(), read.known().nodes());
-        boolean hasMoved = wasPending || (wasReadFromFormerReplicas && overlapsAlter(write));
+        boolean hasMoved = wasPending
+                || (wasReadFromFormerReplicas && alters.isBeingLowered(partition, write.began(), write.ended()));
         return Rule.FAILED_WRITE.when(
                 hasMoved && !write.result().isSuccess(), "the write failed while the key moved to a new replica");
-    }
-
-    private boolean overlapsAlter(Attempt write) {
-        return history.operations().stream()
-                .filter(operation -> operation.hasRequestType(Alter.class) && operation.hasBegun())
-                .anyMatch(alter -> alter.startedAt().compareTo(write.ended()) <= 0
-                        && alter.endedAt().orElseGet(ring::now).compareTo(write.began()) >= 0);
     }
 
     /**
