@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 final class RelationCase {
     static final long MIB = 1 << 20;
 
+    private static final String REPAIR_ALL = "do: repair, node: all";
+
     /** The operations that stream the ranges that nodes gain. */
     static final List<String> STREAMING = List.of("bootstrap", "decommission", "move", "remove", "replace", "rebuild");
 
@@ -142,9 +144,7 @@ final class RelationCase {
                 then("fault: lose-disk, node: n4", "wait: 40s, do: replace, node: n9, dead: n4");
             }
             case "alter" ->
-                then(
-                        "do: alter, node: n4, keyspace: ks, dc: dc1, replication_factor: " + (factor + 1),
-                        "do: repair, node: all, retry: 10s"); // a repair fails if a fault gets a replica marked down
+                then("do: alter, node: n4, keyspace: ks, dc: dc1, replication_factor: " + (factor + 1), REPAIR_ALL);
             case "snapshot" ->
                 then("do: flush, node: n4", "do: snapshot, node: n4, tag: a", "do: clear-snapshot, node: n4, tag: a");
             case "rolling-restart" -> then("do: rolling-restart, node: [n3, n4]");
@@ -158,6 +158,8 @@ final class RelationCase {
 
     /** Injects one of the faults at the busiest receiver in mid-stream, or else soon after the last step starts. */
     void addFault(List<String> faults) {
+        // A repair fails if the fault gets a replica marked down.
+        steps.replaceAll(step -> step.replace(REPAIR_ALL, REPAIR_ALL + ", retry: 10s"));
         var target = "n" + receiver();
         var trigger =
                 STREAMING.contains(operation) ? "when: " + target + " has received 30%" : "with: previous, wait: 2s";
