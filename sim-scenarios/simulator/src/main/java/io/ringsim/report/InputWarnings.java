@@ -22,10 +22,11 @@ public final class InputWarnings {
     public static List<Warning> missingFrom(List<Warning> known, List<Problem> problems) {
         var missing = new ArrayList<Warning>();
         for (var problem : problems) {
-            var message = problem.file() + ": " + problem.what();
+            var message = problem.file() + (problem.line() == 0 ? "" : ":" + problem.line()) + ": " + problem.what();
             if (known.stream().noneMatch(warning -> message.contains(warning.message()))) {
+                // A baseline compares the subjects, which must not change when a line moves.
                 missing.add(Warning.of(WarningKind.UNCERTAIN_INPUT, message, problem.remedy())
-                        .withSubject(message));
+                        .withSubject(problem.file() + ": " + problem.what()));
             }
         }
         return missing.stream().distinct().toList();

@@ -10,6 +10,7 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RingCommandsTest {
@@ -50,6 +51,24 @@ class RingCommandsTest {
 
         assertThat(ran.exitCode()).isZero();
         assertThat(ran.err()).containsOnlyOnce("more than 100 warnings");
+    }
+
+    @Tag("full")
+    @Test
+    void aPlanInJsonOrCsvHasTheWarningsAboutItsFile() {
+        var status = """
+            Datacenter: dc1
+            ===============
+            --  Address   Load   Tokens  Owns  Host ID                               Rack
+            UN  10.0.0.1  -1 GiB  1  ?  00000000-0000-0000-0000-000000000001  r1
+            UN  10.0.0.2  1 MiB  1  ?  00000000-0000-0000-0000-000000000002  r1
+            """;
+
+        var json = CommandResult.piped(status, "plan", "add", "--ring", "-", "--format", "json");
+        var csv = CommandResult.piped(status, "plan", "add", "--ring", "-", "--format", "csv");
+
+        assertThat(json.json().get("warnings").toString()).contains(":4: negative load -1 GiB");
+        assertThat(csv.err()).containsOnlyOnce("negative load -1 GiB");
     }
 
     @Test

@@ -213,7 +213,8 @@ class AdvicePagesTest {
         assertThat(ran.err() + ran.out()).containsOnlyOnce(warning);
         for (var page : List.of("late/1/report.html", "index.html")) {
             page().open(out.resolve(page).toUri());
-            assertThat(evaluate("document.querySelector('header').innerText")).containsOnlyOnce(file + ": " + warning);
+            assertThat(evaluate("document.querySelector('header').innerText"))
+                    .containsOnlyOnce(file + ":" + (LOST_FILE.lines().count() + 1) + ": " + warning);
         }
     }
 
