@@ -12,6 +12,7 @@ public final class Problems {
     private final List<Problem> errors = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     private int droppedErrors;
+    private boolean hasDroppedWarning;
 
     public void error(Source source, int line, int column, int length, String description, String remedy) {
         add(new Problem(
@@ -46,11 +47,10 @@ public final class Problems {
         }
         if (list.size() < MAX_STORED) {
             list.add(problem);
-        } else if (!problem.isWarning()) {
+        } else if (problem.isWarning()) {
+            hasDroppedWarning = true;
+        } else {
             droppedErrors++;
-        } else if (list.size() == MAX_STORED) {
-            var omission = "there are more than " + MAX_STORED + " warnings";
-            list.add(Problem.warning(problem.file(), omission, "correct the listed ones to see the others"));
         }
     }
 
@@ -75,7 +75,12 @@ public final class Problems {
     }
 
     public List<Problem> warnings() {
-        return sortByLocation(warnings);
+        var sorted = new ArrayList<>(sortByLocation(warnings));
+        if (hasDroppedWarning) {
+            var omission = "there are more than " + MAX_STORED + " warnings";
+            sorted.add(Problem.warning(sorted.getLast().file(), omission, "correct the listed ones to see the others"));
+        }
+        return List.copyOf(sorted);
     }
 
     /** Sorts by file, in order of first appearance, then by line and column. */

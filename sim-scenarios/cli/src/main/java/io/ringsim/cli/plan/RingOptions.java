@@ -145,14 +145,17 @@ final class RingOptions {
     /** Reads the ring, with the keyspaces that the options define or that can be inferred from the file. */
     LoadedRing read(String file, Shell shell) {
         Source source = shell.read(file);
-        var ring = InputFileType.of(source) == InputFileType.SCENARIO
-                ? fromScenario(source, file)
-                : fromNodetool(source, file, shell);
-        shell.warn(ring.readerWarnings());
-        return ring;
+        var problems = new Problems();
+        try {
+            return InputFileType.of(source) == InputFileType.SCENARIO
+                    ? fromScenario(source, file, problems)
+                    : fromNodetool(source, file, shell, problems);
+        } finally {
+            shell.warn(problems.warnings()); // a warning can explain an error
+        }
     }
 
-    private LoadedRing fromScenario(Source source, String file) {
+    private LoadedRing fromScenario(Source source, String file, Problems problems) {
         requireNoSupplements("the scenario already defines its data");
         if (!partitioner.isEmpty()) {
             throw BadInputException.in(
@@ -160,7 +163,6 @@ final class RingOptions {
         }
         Path folder =
                 Optional.ofNullable(Path.of(file).toAbsolutePath().getParent()).orElse(Path.of("."));
-        var problems = new Problems();
         Scenario written =
                 ScenarioReader.read(source, folder, List.of(), problems).requireRing();
         Scenario scenario = ConfigurationGenerator.generate(written, seed.orElse(written.seed()));
@@ -227,7 +229,7 @@ final class RingOptions {
                 : RingFiles.read(first, second, partitioner());
     }
 
-    private LoadedRing fromNodetool(Source source, String file, Shell shell) {
+    private LoadedRing fromNodetool(Source source, String file, Shell shell, Problems problems) {
         List<Source> supplements = readSupplements(file, shell);
         // The file of --status comes first in the list. Without that option, a file of --with can describe the ring.
         Optional<Source> secondRingFile = supplements.stream()
@@ -236,7 +238,7 @@ final class RingOptions {
                 .findFirst();
         secondRingFile.ifPresent(supplements::remove);
         ImportedRing reported = readRing(source, secondRingFile);
-        var problems = new Problems();
+        reported.warnings().forEach(problems::add);
 
         var ringFiles =
                 Stream.concat(Stream.of(source), secondRingFile.stream()).toList();
@@ -264,8 +266,7 @@ final class RingOptions {
                     profile.isEmpty() ? Optional.of(detectedVersion.describe()) : Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    Stream.concat(reported.warnings().stream(), problems.warnings().stream())
-                            .toList());
+                    problems.warnings());
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(source.name(), String.valueOf(invalid.getMessage()), "", invalid);
         }

@@ -15,6 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class RingCommandsTest {
     private static final String RING = CommandResult.captured("ring-before.txt");
+    private static final String NEGATIVE_LOAD = """
+        Datacenter: dc1
+        ===============
+        --  Address   Load   Tokens  Owns  Host ID                       Rack
+        UN  10.0.0.1  -1 GiB  1  ?  00000000-0000-0000-0000-000000000001  r1
+        UN  10.0.0.2  1 MiB  1  ?  00000000-0000-0000-0000-000000000002  r1
+        """;
 
     @Test
     void showsOwnershipAsNodetoolDoes() {
@@ -50,22 +57,22 @@ class RingCommandsTest {
         var ran = CommandResult.piped(status.toString(), "ring", "-");
 
         assertThat(ran.exitCode()).isZero();
-        assertThat(ran.err()).containsOnlyOnce("more than 100 warnings");
+        assertThat(ran.err()).containsOnlyOnce("more than 100 warnings").endsWith("to see the others\n");
+    }
+
+    @Test
+    void printsTheWarningsAboutItsFileBeforeAnError() {
+        var ran = CommandResult.piped(NEGATIVE_LOAD, "ring", "-", "--replication", "NoStrategy:1");
+
+        assertThat(ran.exitCode()).isNotZero();
+        assertThat(ran.err()).containsSubsequence("negative load -1 GiB", "--replication");
     }
 
     @Tag("full")
     @Test
     void aPlanInJsonOrCsvHasTheWarningsAboutItsFile() {
-        var status = """
-            Datacenter: dc1
-            ===============
-            --  Address   Load   Tokens  Owns  Host ID                               Rack
-            UN  10.0.0.1  -1 GiB  1  ?  00000000-0000-0000-0000-000000000001  r1
-            UN  10.0.0.2  1 MiB  1  ?  00000000-0000-0000-0000-000000000002  r1
-            """;
-
-        var json = CommandResult.piped(status, "plan", "add", "--ring", "-", "--format", "json");
-        var csv = CommandResult.piped(status, "plan", "add", "--ring", "-", "--format", "csv");
+        var json = CommandResult.piped(NEGATIVE_LOAD, "plan", "add", "--ring", "-", "--format", "json");
+        var csv = CommandResult.piped(NEGATIVE_LOAD, "plan", "add", "--ring", "-", "--format", "csv");
 
         assertThat(json.json().get("warnings").toString()).contains(":4: negative load -1 GiB");
         assertThat(csv.err()).containsOnlyOnce("negative load -1 GiB");
