@@ -232,15 +232,16 @@ final class SessionLifecycle {
 
     /** A pause explains a lack of content, and also a lack of messages if the peer sends no keep-alives. */
     private Behavior<Command> failByTimeout(SessionTimeout timeout) {
-        recorder.markTimedOut();
         if (setup.settings().resumesStreams() && timeouts.isPeerSilent()) {
             return fail(FailureCause.CONNECTION, setup.peer() + ": " + timeout.reason());
         }
         boolean mayBePause =
                 timeout.cause() == FailureCause.STALLED || !setup.settings().sendsKeepAlives();
-        return mayBePause && !anyPause().isEmpty()
-                ? failByPolicy(FailureCause.STALLED, anyPause() + ": " + timeout.reason())
-                : fail(timeout.cause(), setup.peer() + ": " + timeout.reason());
+        if (mayBePause && !anyPause().isEmpty()) {
+            return failByPolicy(FailureCause.STALLED, anyPause() + ": " + timeout.reason());
+        }
+        recorder.markTimedOut();
+        return fail(timeout.cause(), setup.peer() + ": " + timeout.reason());
     }
 
     /** Adds a check if the timeout expires before the next tick, because Cassandra's timeouts are punctual. */

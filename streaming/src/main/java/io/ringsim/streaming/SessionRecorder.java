@@ -77,7 +77,7 @@ public final class SessionRecorder {
         isFailedByPolicy = finalRecord == null;
     }
 
-    /** Returns whether this end has failed because it waited too long for its peer. */
+    /** Returns whether this end has failed because it waited too long, and no policy had paused the session. */
     public synchronized boolean hasTimedOut() {
         return hasTimedOut;
     }

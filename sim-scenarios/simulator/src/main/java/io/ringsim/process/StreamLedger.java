@@ -100,13 +100,20 @@ public final class StreamLedger {
         }
     }
 
-    /** Returns whether an end that is failing has timed out, while either end has content that waits for the throttle. */
+    /** Returns whether an end that is failing has timed out, while all content so far has arrived, and the rest waits for a throttle. */
     public boolean hasTimedOutAtThrottle(SessionId session, NodeId node, NodeId peer) {
         var failing = endsById.get(session.endAt(node, peer));
         var other = endsById.get(session.endAt(peer, node));
         return failing != null
+                && other != null
                 && failing.recorder.hasTimedOut()
-                && (failing.recorder.isThrottled() || (other != null && other.recorder.isThrottled()));
+                && (waitsOnlyForThrottle(failing, other) || waitsOnlyForThrottle(other, failing));
+    }
+
+    private static boolean waitsOnlyForThrottle(End sender, End receiver) {
+        return sender.recorder.isThrottled()
+                && sender.record().sent().bytes()
+                        == receiver.record().received().bytes();
     }
 
     private void close(End end) {

@@ -235,6 +235,7 @@ public class StreamPolicyTest {
         assertThat(operation.reason()).containsPattern(reason);
         assertThat(result.failedOperation().orElseThrow().toString()).containsPattern(reason);
         assertThat(session.ended().minus(session.started()).toSeconds()).isBetween(599L, 601L);
+        assertThat(result.invariants()).allMatch(check -> check.tolerated().isEmpty());
     }
 
     @Test

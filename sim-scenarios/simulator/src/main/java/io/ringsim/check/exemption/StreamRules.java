@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param sessions all sessions of the run, in the order of their ends
  * @param operations the operations of the run that have begun
  * @param usesDataChannels whether files go over TCP, where corruption also hits the handshake and the framing
- * @param sendsKeepAlives whether an end sends messages while it has nothing else to say
+ * @param sendsKeepAlives whether the profile has keep-alive messages
  * @param causesOfOutdatedRing the causes by which a session can fail because an end has an outdated ring
  * @param survivesSchemaChanges whether the profile promises that a session continues if one of its tables changes
  * @param mayLackRemovedRanges tests whether a node may have lacked the ranges of a removed node at a time
