@@ -56,13 +56,13 @@ class AlterExemptionsTest {
         }
 
         /** A write fails, a read at ONE finds it on n2, and then the key has only n1. */
-        Optional<Exemption> mayMissFailedWrite(int from, int until) {
+        Optional<Exemption> mayMissFailedWrite(int from, int until, int readAt) {
             var write = new WorkloadRequest.Write(1, 0, ConsistencyLevel.ONE, new Version(1, false, 1));
             var read = new WorkloadRequest.Read(2, 0, ConsistencyLevel.ONE);
             return rules.excuseFailedWrite(
                     partition,
                     attempt(write, List.of(N1, N2), from, until, Attempt.ClientTimeout.INSTANCE),
-                    attempt(read, List.of(N1, N2), until, until, new Attempt.Found(1, List.of(N2))),
+                    attempt(read, List.of(N1, N2), readAt, readAt, new Attempt.Found(1, List.of(N2))),
                     attempt(read, List.of(N1), 69, 69, new Attempt.Found(Attempt.Found.NOTHING, List.of(N1))));
         }
 
@@ -145,13 +145,14 @@ class AlterExemptionsTest {
         });
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, true", "3, false"})
-    void aFailedWriteMayVanishOnlyIfItOverlapsALowerFactor(int factor, boolean isExcused) {
-        after("ringsim", 2, ALTER.formatted(5, factor), judge -> {
-            assertThat(judge.mayMissFailedWrite(4, 6).isPresent()).isEqualTo(isExcused);
-            assertThat(judge.mayMissFailedWrite(1, 2)).isEmpty();
-            assertThat(judge.mayMissFailedWrite(60, 62)).isEmpty();
+    @Test
+    void aFailedWriteMayVanishOnlyIfItAndItsReadOverlapAnAlterThatLowersTheFactor() {
+        after("ringsim", 2, ALTER.formatted(5, 3) + ALTER.formatted(40, 1), judge -> {
+            assertThat(judge.mayMissFailedWrite(39, 41, 40)).isPresent();
+            assertThat(judge.mayMissFailedWrite(39, 41, 60)).isEmpty();
+            assertThat(judge.mayMissFailedWrite(4, 6, 5)).isEmpty();
+            assertThat(judge.mayMissFailedWrite(30, 32, 40)).isEmpty();
+            assertThat(judge.mayMissFailedWrite(60, 62, 61)).isEmpty();
         });
     }
 

@@ -135,19 +135,27 @@ record AlterRules(RunHistory history) {
         return !streams() && hasLostReplicas(write.partition(), write.began());
     }
 
-    /** Returns whether an alter of a key's keyspace ran between two times, and the key has lost replicas since the first. */
-    boolean isBeingLowered(PartitionId partition, Duration from, Duration until) {
-        var keyspace = partition.table().keyspace();
-        return hasLostReplicas(partition, from)
+    /** Returns whether an alter that takes replicas from a key had begun at one time, and had not ended at another. */
+    boolean isBeingLowered(PartitionId partition, Duration begunAt, Duration runningAt) {
+        return hasLostReplicas(partition, runningAt)
                 && history.operations().stream()
-                        .filter(operation -> operation
-                                .request(Alter.class)
-                                .filter(alter ->
-                                        alter.keyspace().orElse(keyspace).equals(keyspace))
-                                .isPresent())
-                        .anyMatch(alter -> alter.hasBegun()
-                                && alter.startedAt().compareTo(until) <= 0
-                                && alter.endedAt().orElseGet(this::now).compareTo(from) >= 0);
+                        .anyMatch(operation -> operation.hasBegun()
+                                && operation.startedAt().compareTo(begunAt) <= 0
+                                && operation.endedAt().orElseGet(this::now).compareTo(runningAt) >= 0
+                                && lowersFactor(operation, partition.table().keyspace()));
+    }
+
+    private boolean lowersFactor(TrackedOperation operation, String keyspace) {
+        var former = history.rings().replications().strategyAt(keyspace, operation.startedAt());
+        return operation
+                .request(Alter.class)
+                .filter(alter -> alter.keyspace().orElse(keyspace).equals(keyspace))
+                .filter(alter -> alter.replicas()
+                        < alter.datacenter()
+                                .map(former::replicationFactor)
+                                .orElseGet(() -> former.replicationFactor(
+                                        history.ring().design().ring())))
+                .isPresent();
     }
 
     private boolean hasLostReplicas(PartitionId partition, Duration since) {

@@ -211,9 +211,13 @@ public final class ReadRules {
         boolean wasReadFromFormerReplicas = earlierRead.result() instanceof Attempt.Found found
                 && Collections.disjoint(found.replicas(), read.known().nodes());
         boolean hasMoved = wasPending
-                || (wasReadFromFormerReplicas && alters.isBeingLowered(partition, write.began(), write.ended()));
+                || (wasReadFromFormerReplicas
+                        && alters.isBeingLowered(
+                                partition,
+                                write.ended(),
+                                Collections.max(List.of(write.began(), earlierRead.began()))));
         return Rule.FAILED_WRITE.when(
-                hasMoved && !write.result().isSuccess(), "the write failed while the key moved to a new replica");
+                hasMoved && !write.result().isSuccess(), "the write failed while the replicas of the key changed");
     }
 
     /**

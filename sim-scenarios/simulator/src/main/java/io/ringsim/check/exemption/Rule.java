@@ -27,7 +27,7 @@ public enum Rule {
     /** A dead replica had a write that no quorum had. */
     DEAD_REPLICA,
 
-    /** A failed write was read from the former replicas, and has not reached a new one. */
+    /** A failed write was read from the former replicas, and has not reached the new or remaining ones. */
     FAILED_WRITE,
 
     /** An operation has reported that it cannot stream the key from enough replicas. */
