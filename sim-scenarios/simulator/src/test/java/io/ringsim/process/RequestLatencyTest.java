@@ -82,6 +82,7 @@ class RequestLatencyTest {
             model:
               network: { latency: "exponential(mean=100us)" }
               cpu: { per_request: 0s }
+              commitlog_sync: periodic(10s)
             """)) {
             var key = ring.keys(PROBE).get(0);
             var replicas = ring.design()
