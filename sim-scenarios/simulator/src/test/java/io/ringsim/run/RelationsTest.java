@@ -506,7 +506,8 @@ class RelationsTest {
         // Cassandra 5.0 refuses a stream that would fit only narrowly
         // (StreamSession#checkAvailableDiskSpaceAndCompactions).
         // Profile ringsim keeps 5 % of the free space, which only the smallest disk lacks.
-        boolean lacksMargin = reasons.getFirst().matches("(?s).*Not enough disk space for \\d.*");
+        boolean lacksMargin =
+                ring.profile.equals("ringsim") && reasons.getFirst().matches("(?s).*Not enough disk space for \\d.*");
         assertThat(reasons.stream().skip(lacksMargin ? 1 : 0))
                 .allMatch(reason -> reason.isEmpty() || reason.contains("Not enough disk space for stream"));
     }
