@@ -75,7 +75,7 @@ class DeployedRoundsTest {
         }
         for (int i = 0; i < 3; i++) {
             hosts.add(configured(i, places));
-            hosts.get(i).option("-Dringsim.host.cql-port=" + RoundsClient.PORT);
+            hosts.get(i).serveRoundsClient();
             hosts.get(i).startCommand();
         }
         awaitOneRing();

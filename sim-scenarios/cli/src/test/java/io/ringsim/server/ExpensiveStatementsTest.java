@@ -36,7 +36,8 @@ class ExpensiveStatementsTest {
             var place = lan.place("h1");
             var host = TestHost.of(folder, "h1", "r1", place, List.of(place), 1);
             host.option("-Xmx512m");
-            host.option("-Dringsim.host.cql-port=" + RoundsClient.PORT);
+            host.option("-Dringsim.host.initial-hosts=1");
+            host.serveRoundsClient();
             host.useLongTimeouts();
             host.startCommand();
             TestHost.awaitUp(List.of(host), 1);

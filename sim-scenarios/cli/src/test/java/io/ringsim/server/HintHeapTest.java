@@ -100,7 +100,7 @@ class HintHeapTest {
             var host = TestHost.of(folder, "h" + i, "r1", places.get(i - 1), places, 1);
             hosts.add(host);
             host.option("-Xmx" + HEAP_MIB + "m");
-            host.option("-Dringsim.host.cql-port=" + RoundsClient.PORT);
+            host.serveRoundsClient();
             host.option("-Dringsim.host.memtable-space=" + MEMTABLE_MIB + "MiB");
             host.option("-Dringsim.host.commitlog-sync=periodic");
             host.option("-Dringsim.host.hinted-handoff-throttle=0");

@@ -153,6 +153,12 @@ final class TestHost {
         options.removeAll(SHORT_TIMEOUTS);
     }
 
+    /** Opens the CQL port for a {@link RoundsClient}, which does not log in. */
+    void serveRoundsClient() {
+        option("-Dringsim.host.cql-port=" + RoundsClient.PORT);
+        option("-Dringsim.host.cql-login-required=off");
+    }
+
     /** Makes the processes that are started later prefer the classes in a directory, or those of this build if it is empty. */
     void useClasses(Optional<Path> directory) {
         var first = directory.map(path -> path + File.pathSeparator).orElse("");
