@@ -128,6 +128,7 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>processes | agent | seeds | ${ringsim.excluded.tag}</excludedGroups>
+              <argLine>${ringsim.seeds.jvm}</argLine>
             </configuration>
           </execution>
           <execution>

@@ -120,10 +120,11 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>agent | seeds | ${ringsim.excluded.tag}</excludedGroups>
+              <argLine>${ringsim.seeds.jvm}</argLine>
             </configuration>
           </execution>
           <execution>
-            <!-- Long tests, for which the optimizing compiler pays off: whole hosts under the agent, and many seeds. -->
+            <!-- Whole hosts under the agent, and many seeds. -->
             <id>seeds</id>
             <phase>${ringsim.test.phase}</phase>
             <goals>

@@ -23,7 +23,7 @@
     <!-- Only the nightly tier builds the ten projects of class-paths, and repeats embedding on Akka 2.8.5 and Pekko. -->
     <ringsim.excluded.example>class-paths</ringsim.excluded.example>
     <ringsim.repeats.phase>none</ringsim.repeats.phase>
-    <!-- The full tier tests three examples, and only compiles the others. -->
+    <!-- The full tier tests three examples, and those whose invoker.properties names the goal test. It compiles the others. -->
     <ringsim.other-examples.goal>test-compile</ringsim.other-examples.goal>
   </properties>
 
@@ -139,6 +139,7 @@
               <reportNameSuffix>packaged</reportNameSuffix>
               <systemPropertyVariables>
                 <ringsim.launcher>${ringsim.root}/ringsim</ringsim.launcher>
+                <ringsim.jit.options>${ringsim.jit.jvm}</ringsim.jit.options>
               </systemPropertyVariables>
               <properties>
                 <configurationParameters>

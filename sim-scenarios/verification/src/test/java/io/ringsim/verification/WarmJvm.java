@@ -13,7 +13,9 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -56,17 +58,19 @@ final class WarmJvm {
         }
         var jar = root.resolve("sim-scenarios/target/ringsim.jar");
         var tests = root.resolve("sim-scenarios/verification/target/test-classes");
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:ReservedCodeCacheSize=256m",
-                        "-javaagent:" + System.getProperty("ringsim.agent.jar"),
-                        "-Dringsim.log=OFF",
-                        "-Dringsim.checkout=true",
-                        "-cp",
-                        jar + File.pathSeparator + tests,
-                        WarmJvm.class.getName())
+        var command = new ArrayList<String>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(System.getProperty("ringsim.jit.options").split(" ", -1)));
+        command.addAll(List.of(
+                "-XX:+UseSerialGC",
+                "-XX:ReservedCodeCacheSize=256m",
+                "-javaagent:" + System.getProperty("ringsim.agent.jar"),
+                "-Dringsim.log=OFF",
+                "-Dringsim.checkout=true",
+                "-cp",
+                jar + File.pathSeparator + tests,
+                WarmJvm.class.getName()));
+        process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("jvm.log").toFile())
