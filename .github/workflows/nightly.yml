@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [core, host, runs, simulator, commands, servers, upgrade, determinism, verification, akka, examples, chaos, hosts, recipes, store, recorder, site]
+        part: [core, host, runs, simulator, commands, baselines, sessions, servers, upgrade, determinism, verification, akka, examples, chaos, hosts, recipes, store, recorder, site]
     steps:
       - uses: actions/checkout@v5
         with:
