@@ -79,6 +79,7 @@ class ComposeAndSystemdTest {
 
     @Test
     @Tag("processes")
+    @Tag("nightly")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address")
     void theHostsFormARingThatADriverUsesAndTheAlertRulesMonitor() throws Exception {
         var network = new StandInNetwork(folder);

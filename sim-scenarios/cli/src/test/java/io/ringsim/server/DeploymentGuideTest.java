@@ -21,6 +21,7 @@ class DeploymentGuideTest {
 
     @Test
     @Tag("processes")
+    @Tag("nightly")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses five")
     void theGuidesCommandsCreateOperateAndShutDownARing() throws IOException {
         var output = Guide.read("docs/guides/deploy.md", "docs/guides/operate.md")

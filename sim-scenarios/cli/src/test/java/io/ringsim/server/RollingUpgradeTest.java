@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts three {@code ringsim node} processes one at a time, and then upgrades them to a {@link NextRelease}. */
 @Tag("processes")
+@Tag("nightly")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each host needs its own loopback address")
 @ExtendWith(HostLogs.class)
 class RollingUpgradeTest {

@@ -42,6 +42,7 @@ class TlsGuideTest {
     private static final String QUICK_KEYTOOL =
             "keytool() { command keytool -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \"$@\"; }\n";
 
+    @Tag("nightly")
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses three")
     void hostsWithTrustedKeysFormARingAndOthersAreRejected() throws IOException {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -92,6 +93,7 @@ class ArchiveTest {
             """.formatted(TestPorts.reserve()))).contains("rpc_address", "(1 row");
     }
 
+    @Tag("nightly")
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "each host needs its own loopback address")
     void threeHostsFormARingAndReplicateAWrite() throws Exception {
@@ -138,6 +140,7 @@ class ArchiveTest {
     }
 
     /** The copy has no space in its path, because a JDK may archive no class of such a jar. */
+    @Tag("nightly")
     @Test
     void theFirstRunCreatesTheClassArchiveInTheUsersCacheAfterItsResult() throws Exception {
         // The fake nice keeps the normal priority. At a lower one, concurrent tests can starve the job for minutes.

@@ -55,6 +55,7 @@ class OrchestratorSweepTest {
         run(seed, "");
     }
 
+    @Tag("nightly")
     @Test
     void aPlantedEarlyExitFailsTheSweep() {
         var earlyExit = "akka.coordinated-shutdown.phases.before-cluster-shutdown.timeout = 600ms";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling update of real processes without volumes, which are stopped with SIGTERM. The test's own member stores no data. */
-@Tag("full")
+@Tag("nightly")
 class RollingUpdateTest {
     private static final String SETTINGS = Members.SHOP + """
         akka.actor.provider = cluster

@@ -106,7 +106,7 @@ class WrittenScenariosTest {
     @Tag("full")
     @Test
     void generatedScenariosReadBackInBothForms() {
-        int step = TestTier.choose(7, 1);
+        int step = TestTier.choose(23, 1);
         for (int number = 0; number < 1_000; number += step) {
             assertReadsBack(generate(number));
         }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that no decision depends on the text of a violation, warning or refusal. Each case runs twice: normally, and in a second copy of the
  * simulator's classes in which their constructors replace every message with its hash.
  */
-@Tag("full")
+@Tag("nightly")
 class GarbledViolationsTest {
     private static final String RING = """
             ringsim: 1

@@ -188,6 +188,7 @@ class HostsSuiteTest {
         return TestTier.seedStream(2);
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @MethodSource("seeds")
     void hostsSurviveRandomFaultsOperationsAndSchemaChanges(long seed) {

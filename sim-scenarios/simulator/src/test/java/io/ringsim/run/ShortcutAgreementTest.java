@@ -47,6 +47,7 @@ class ShortcutAgreementTest {
         Thread.currentThread().setContextClassLoader(before);
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource
     void aShortcutChangesNoAnswer(Shortcut shortcut) {

@@ -270,7 +270,7 @@ class ShortcutsTest {
         assertThat(run.result.events()).isLessThan(50_000);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @ValueSource(strings = {"SKIP_STEADY_UPDATES", "LARGE_STEPS"})
     void operationsUnderBackgroundTrafficTakeAsLongWithAShortcut(Shortcut shortcut) {

@@ -224,6 +224,7 @@ class PrintedCommandsTest {
         run(OTHERS);
     }
 
+    @Tag("nightly")
     @Test
     void aScenarioOnAkkaClusterRunsAndReplays() throws IOException {
         run("""

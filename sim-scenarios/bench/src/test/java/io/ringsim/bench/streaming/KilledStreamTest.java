@@ -112,6 +112,7 @@ class KilledStreamTest {
         }
     }
 
+    @Tag("nightly")
     @Test
     void killingTheSenderLeavesNoPartialDataAndARetrySucceeds() throws Exception {
         try (var host = host(SETTINGS)) {
@@ -169,6 +170,7 @@ class KilledStreamTest {
         }
     }
 
+    @Tag("nightly")
     @Test
     void aBrokenLinkLeavesNoPartialDataAndARetrySucceeds() throws Exception {
         var port = new AtomicInteger();

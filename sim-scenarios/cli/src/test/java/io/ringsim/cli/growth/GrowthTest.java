@@ -133,6 +133,7 @@ class GrowthTest {
         assertThat(findings).anyMatch(finding -> finding.contains("GrowthTest.scanInJdk"));
     }
 
+    @Tag("nightly")
     @Test
     void onlyThePlantedScansGrowMuchFasterThanTheKeyspacesTablesSSTablesAndRows(@TempDir Path out) throws IOException {
         var findings = findingsOf("data", out);

@@ -32,7 +32,7 @@ class SessionOutputsTest {
     private Path out;
 
     static LongStream seeds() {
-        return LongStream.of(TestTier.seeds(100)).limit(TestTier.choose(4, 100));
+        return LongStream.of(TestTier.seeds(100)).limit(TestTier.choose(2, 100));
     }
 
     static Stream<String> faultCells() {

@@ -163,7 +163,7 @@ class ConformanceTest {
     }
 
     /** A quantity must disagree that agrees with the right setting, so that a listed recording proves something too. */
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource({
         "model.max_hint_window=1s, hints",
