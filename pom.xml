@@ -37,7 +37,7 @@
     <!-- so that "mvn test -Dtest=NAME" works here: only one module has that test -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <ringsim.root>${maven.multiModuleProjectDirectory}</ringsim.root>
-    <!-- Most tests are too short for the optimizing compiler to pay off: the replay tests take 36s of CPU without it, 58s with it. -->
+    <!-- Most tests are too short for the optimizing compiler to pay off: it needs about two minutes of CPU to break even. -->
     <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.tier.jvm} ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
     <!-- Test JVMs that simulate for minutes use the optimizing compiler, with the options that the launcher explains. -->
     <ringsim.jit.jvm>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=1000 -XX:Tier2InvokeNotifyFreqLog=16 -XX:Tier2BackedgeNotifyFreqLog=19</ringsim.jit.jvm>

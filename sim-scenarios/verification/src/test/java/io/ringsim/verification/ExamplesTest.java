@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages quote from the projects in {@code examples/}, which {@code -Pfull} builds and runs. */
+/** The pages quote from the projects in {@code examples/}, which {@code -Pfull,nightly} builds and runs. */
 class ExamplesTest {
     /** A code block after the comment {@code <!-- from FILE -->}. */
     private static final Pattern QUOTATION = Pattern.compile("<!-- from (\\S+) -->\n```\\w+\n(.*?)```", Pattern.DOTALL);
