@@ -112,7 +112,8 @@ class DeployedRingTest {
             Files.write(data, bytes, StandardOpenOption.WRITE);
         }
 
-        assertThat(first.operate("repair?node=h1-1")).contains("Restored ");
+        assertThat(first.operate("repair?node=h1-1"))
+                .containsPattern("Filling \\d+ incomplete ranges? of shop\\.orders on h1-1");
 
         assertThat(first.operate("repair?node=h1-1&preview=true")).contains(": 0 ranges differ");
         var fourth = host("h4", "r1");
