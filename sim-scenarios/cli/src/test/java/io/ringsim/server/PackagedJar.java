@@ -1,6 +1,10 @@
 package io.ringsim.server;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,21 +28,33 @@ final class PackagedJar {
     static List<String> launcherOptions() throws IOException {
         var options =
                 new ArrayList<>(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
+        // The JVM ignores an archive that could not be created.
+        createArchive()
+                .ifPresent(archive -> options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable")));
+        return options;
+    }
+
+    /**
+     * Creates the class archive if there is a launcher, and returns its path. The tests of all JVMs wait for it, because
+     * their hosts would take the cores from it. Synchronized, because a file lock only excludes other processes.
+     */
+    static synchronized Optional<Path> createArchive() throws IOException {
         if (launcher().isEmpty()) {
-            return options;
+            return Optional.empty();
         }
         var jar = find().orElseThrow();
         var archive = jar.resolveSibling("ringsim-" + System.getProperty("java.runtime.version") + ".jsa");
-        if (!Files.exists(archive)
-                || archive.toFile().lastModified() < jar.toFile().lastModified()) {
-            var creating = new ProcessBuilder(launcher().orElseThrow().toString(), "version")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-            creating.environment().put("RINGSIM_CDS", "on");
-            ChildProcess.start("the launcher", creating).awaitExit();
+        try (var channel = FileChannel.open(jar.resolveSibling("archive.lock"), CREATE, WRITE)) {
+            channel.lock(); // the lock is held until the channel is closed
+            if (!Files.exists(archive)
+                    || archive.toFile().lastModified() < jar.toFile().lastModified()) {
+                var creating = new ProcessBuilder(launcher().orElseThrow().toString(), "version")
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                creating.environment().put("RINGSIM_CDS", "on");
+                ChildProcess.start("the launcher", creating).awaitExit(ShellScript.LIMIT);
+            }
         }
-        // The JVM ignores an archive that is missing or stale, such as one that a concurrent test is still creating.
-        options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable"));
-        return options;
+        return Optional.of(archive);
     }
 }

@@ -29,7 +29,7 @@ public final class ShellScript {
         }
         """;
 
-    private static final Duration LIMIT = Wait.LIMIT.multipliedBy(3);
+    static final Duration LIMIT = Wait.LIMIT.multipliedBy(3);
 
     /** The lock on the addresses and ports of the pages, if a script cannot have its own loopback interface. */
     private static final Path LOCK = Path.of(System.getProperty("java.io.tmpdir"), "ringsim-guide.lock");
@@ -53,6 +53,7 @@ public final class ShellScript {
 
     /** Runs a script whose {@code ringsim} begins with the given shell code, which may execute the command and exit. */
     public static Output run(Path folder, String options, String interceptor, String script) throws IOException {
+        PackagedJar.createArchive();
         writeLauncher(folder.resolve("ringsim"), interceptor);
         Files.writeString(folder.resolve("script"), "set -eu\n" + FAIL_FAST + script);
         var out = folder.resolve("stdout.log");
