@@ -1,8 +1,10 @@
 package io.ringsim.check;
 
 import io.ringsim.node.Node;
+import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RingObserver;
@@ -33,6 +35,9 @@ public final class RestoredRanges implements RingObserver {
     /** The last ring in which an operation saw each dead node as a member. */
     private final Map<NodeId, RingKnowledge> lastRingWithNode = new TreeMap<>();
 
+    /** The first ring without each assassinated node. Other nodes may join and leave while an assassination sleeps. */
+    private final Map<NodeId, TokenRing> firstRingWithoutNode = new TreeMap<>();
+
     /** For each dead node, the keyspaces of which its replacement or removal has reported missing data. */
     private final Map<NodeId, Set<String>> incompleteKeyspaces = new TreeMap<>();
 
@@ -51,12 +56,20 @@ public final class RestoredRanges implements RingObserver {
         if (progress.event() instanceof Operation.Step step) {
             step.missing().forEach(data -> incompleteKeyspacesOf(dead).add(data.keyspace()));
             ring.peekState(ring.node(progress.node()))
-                    .map(Node.State::knowledge)
-                    .filter(knowledge -> knowledge.view().ring().isMember(dead))
-                    .ifPresent(knowledge -> lastRingWithNode.put(dead, knowledge));
+                    .ifPresent(state -> recordRing(state.knowledge(), dead, progress.request()));
         } else if (progress.event() instanceof Operation.Ended ended
                 && ended.outcome() instanceof Operation.Completed) {
             onCompleted(dead, progress.request() instanceof Replace ? Optional.of(progress.node()) : Optional.empty());
+        }
+    }
+
+    private void recordRing(RingKnowledge knowledge, NodeId dead, Request request) {
+        var members = knowledge.view().ring();
+        if (members.isMember(dead)) {
+            lastRingWithNode.put(dead, knowledge);
+            firstRingWithoutNode.remove(dead);
+        } else if (request instanceof Assassinate) {
+            firstRingWithoutNode.putIfAbsent(dead, members);
         }
     }
 
@@ -70,10 +83,13 @@ public final class RestoredRanges implements RingObserver {
         if (before == null) {
             return;
         }
+        var seen = before.view().ring();
+        var after = firstRingWithoutNode.remove(dead);
+        var members = after == null ? seen : after.withTakeover(dead, seen.location(dead), seen.tokensOf(dead));
         var incomplete = incompleteKeyspacesOf(dead);
         for (var keyspace : ring.design().keyspaces()) {
             if (before.keyspaces().contains(keyspace) && !incomplete.contains(keyspace.name())) {
-                checkSources(keyspace, before.view().ring(), dead, replacement);
+                checkSources(keyspace, members, dead, replacement);
             }
         }
     }
