@@ -1,16 +1,17 @@
 package io.ringsim.check;
 
-import io.ringsim.history.RunLog;
 import io.ringsim.node.Node;
+import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RingObserver;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Impact;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tracks the nodes whose gossip a peer may be ignoring. Cassandra quarantines a silent non-member for a while after
@@ -18,18 +19,18 @@ import java.util.TreeMap;
  */
 public final class Quarantines implements RingObserver {
     private final RingInspector ring;
-    private final RunLog log;
     private final Duration maxDuration;
     private final SortedMap<NodeId, Duration> removedAt = new TreeMap<>();
+    private final SortedSet<NodeId> stopped = new TreeSet<>();
+    private final SortedMap<NodeId, Duration> restartedAt = new TreeMap<>();
 
     /**
      * Creates the tracker for a run.
      *
      * @param maxDuration the quarantine period plus the time that gossip needs to spread afterwards
      */
-    public Quarantines(RingInspector ring, RunLog log, Duration maxDuration) {
+    public Quarantines(RingInspector ring, Duration maxDuration) {
         this.ring = ring;
-        this.log = log;
         this.maxDuration = maxDuration;
     }
 
@@ -39,12 +40,12 @@ public final class Quarantines implements RingObserver {
     }
 
     /**
-     * Returns whether a node that has not joined was recently stopped. If it had not announced any status, its peers remove
-     * it from gossip without an event, so it does not appear in {@link #removedAt}.
+     * Returns whether a node that has not joined was recently down, after a fault or a refused join. If it had not
+     * announced any status, its peers remove it from gossip without an event, so it does not appear in {@link #removedAt}.
      */
     private boolean wasDownBeforeItJoined(NodeId node) {
-        return ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED
-                && log.faults().anyMatch(fault -> fault.hadImpactOn(Impact.STOPPED, node) && isRecent(fault.endedAt()));
+        var at = restartedAt.get(node);
+        return at != null && isRecent(at) && ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED;
     }
 
     private boolean isRecent(Duration time) {
@@ -53,6 +54,15 @@ public final class Quarantines implements RingObserver {
 
     @Override
     public void onEvent(Duration now, Node.Event event) {}
+
+    @Override
+    public void onProcessChanged(Duration now, NodeInspector node) {
+        if (!node.isRunning()) {
+            stopped.add(node.id());
+        } else if (stopped.remove(node.id())) {
+            restartedAt.put(node.id(), now);
+        }
+    }
 
     @Override
     public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {

@@ -44,7 +44,7 @@ record RingWatchers(
                                 .allMatch(tuning -> tuning.operations().consistentRangeMovement())),
                 ProtocolChecks.of(ring),
                 new MembershipChecks(ring, settings, scenario.model(), log.faults(), invariants),
-                new Quarantines(ring, log, gossip.timeouts().quarantine().plus(ringDelay)),
+                new Quarantines(ring, gossip.timeouts().quarantine().plus(ringDelay)),
                 new StrictSources(ring, invariants, settings.operations().consistentRangeMovement()),
                 new SendingRates(ring),
                 new SendWindows(ring),

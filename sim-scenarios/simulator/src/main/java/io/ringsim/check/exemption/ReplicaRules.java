@@ -8,6 +8,7 @@ import io.ringsim.history.Loss;
 import io.ringsim.history.RingHistory;
 import io.ringsim.history.RunHistory;
 import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
@@ -110,7 +111,8 @@ public final class ReplicaRules {
     }
 
     /**
-     * Excuses a joining replica that was unknown to the write's coordinator while it streamed. Applies only to gossip.
+     * Excuses a joining replica that was unknown to the write's coordinator while it streamed, or ever since.
+     * Applies only to gossip.
      */
     private Optional<Exemption> evictedJoiner(AcknowledgedWrite write, NodeId replica) {
         if (ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
@@ -119,14 +121,25 @@ public final class ReplicaRules {
         var coordinator = write.coordinator().orElseThrow();
         var join = history.lastStreamingOperation(write.partition(), replica)
                 .filter(operation -> operation.hasEffect(Effect.JOINS));
-        boolean wasStreaming = join.isPresent()
-                && join.get().progress().startedAt().filter(write::beganAfter).isPresent()
-                && !write.beganAfter(join.get().endedAt().orElseGet(ring::now));
-        boolean wasUnknown = rings.timelines().statesSince(coordinator, write.began()).stream()
-                .anyMatch(state -> !state.knowledge().view().knows(replica));
+        if (join.flatMap(any -> any.progress().startedAt())
+                .filter(write::beganAfter)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        Predicate<Node.State> knowsReplica = state -> state.knowledge().view().knows(replica);
+        var joinedAt = join.orElseThrow().endedAt().orElseGet(ring::now);
+        var sinceWrite = rings.timelines().statesSince(coordinator, write.began());
+        if (!write.beganAfter(joinedAt)) {
+            return Rule.EVICTED_JOINER.when(
+                    !sinceWrite.stream().allMatch(knowsReplica),
+                    coordinator + " did not know " + replica + " while it streamed (CASSANDRA-15439); run repair");
+        }
+        var untilWrite = rings.timelines().statesSince(coordinator, joinedAt).stream()
+                .skip(Math.max(0, sinceWrite.size() - 1L))
+                .toList();
         return Rule.EVICTED_JOINER.when(
-                wasStreaming && wasUnknown,
-                coordinator + " did not know " + replica + " while it streamed (CASSANDRA-15439); run repair");
+                !untilWrite.isEmpty() && untilWrite.stream().noneMatch(knowsReplica),
+                coordinator + " still did not know " + replica + " after its join (CASSANDRA-15439); run repair");
     }
 
     static Exemption skippedRange(TrackedOperation attempt) {
