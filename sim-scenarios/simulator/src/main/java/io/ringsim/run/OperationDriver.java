@@ -208,6 +208,11 @@ final class OperationDriver implements RingObserver, Retries.Driver {
         return retries.scheduleFollowUps();
     }
 
+    /** Lets the operator force an operation that would otherwise hang. Returns whether it has done so. */
+    boolean maybeForce(TrackedOperation stuck) {
+        return retries.maybeForceRemoval(attempts.get(stuck));
+    }
+
     /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
     void checkEndedOperations() {
         for (var requested : log.openOperations()) {

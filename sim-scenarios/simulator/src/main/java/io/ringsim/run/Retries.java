@@ -8,13 +8,17 @@ import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
+import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.operation.topology.RemoveNodeSteps;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides whether the simulated operator retries a step, postpones it or gives it up.
@@ -47,6 +51,7 @@ final class Retries {
     private final FollowUps followUps;
     private final RetryPreparer preparer;
     private final RetryLimit limit;
+    private final Set<TrackedOperation> forcedRemovals = new HashSet<>();
 
     Retries(
             Driver driver,
@@ -217,6 +222,30 @@ final class Retries {
                 followUps.addGaps(added, step.step(), "the forced " + added + " may have given up");
             }
         }
+    }
+
+    /**
+     * Forces a retried removal that waits only for new replicas which are dead too, as Cassandra's does without end. Does so
+     * once, and only if the scenario accepts documented losses.
+     */
+    boolean maybeForceRemoval(Attempt stuck) {
+        var removal = stuck.operation();
+        boolean isGossiped = ring.settings().operations().topologyProtocol() != TopologyProtocol.LOG;
+        boolean mayForce = isGossiped
+                && removal.hasRequestType(RemoveNode.class)
+                && stuck.retryingStep().isPresent()
+                && checker.expectsDocumentedLoss();
+        var awaited = RemoveNodeSteps.awaitedReplicas(removal.step());
+        boolean awaitsOnlyDeadNodes = !awaited.isEmpty()
+                && awaited.stream().noneMatch(node -> ring.node(node).isRunning());
+        if (!mayForce || !awaitsOnlyDeadNodes || !forcedRemovals.add(removal)) {
+            return false;
+        }
+        startExtraStep(
+                stuck.retryingStep().orElseThrow().step(),
+                new OperatorAction.Requested(new RemoveNode(removal.node()).withForce()),
+                "the retried " + removal + " waits only for dead nodes, and the scenario accepts documented losses");
+        return true;
     }
 
     /** Returns a repair that leaves out the members that are down, because it would otherwise be refused. */

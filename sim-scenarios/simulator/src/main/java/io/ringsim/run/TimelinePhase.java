@@ -265,7 +265,7 @@ final class TimelinePhase {
     /** Looks for hanging operations, incomplete indexes and missed deadlines, now and periodically. */
     private void runPeriodicChecks() {
         parts.rethrowPluginFailure();
-        parts.hangs.poll();
+        parts.hangs.poll(parts.operations::maybeForce);
         new DiskChecks(ring, parts.log, invariants).checkIndexes();
         limits.pollExpectations();
         parts.scheduledChecks.scheduleAt(ring.now().plus(HangDetector.INTERVAL), this::runPeriodicChecks);

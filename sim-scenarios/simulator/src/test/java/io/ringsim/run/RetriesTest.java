@@ -132,6 +132,36 @@ class RetriesTest {
 
     @Tag("full")
     @Test
+    void theOperatorForcesARemovalThatWaitsForADeadNodeOnlyIfTheScenarioAcceptsLosses() {
+        var steps = """
+              - { at: 0s, fault: crash, node: n2 }
+              - { at: 1m, do: remove, node: n2, by: n1, retry: 1m }
+              - { at: 89s, fault: crash, node: n3 }
+            """;
+
+        var hung = run(steps, "profile=5.0", SIZE_ONLY);
+        var forced = run(steps + "expect: [ { documented_data_loss: true } ]", "profile=5.0", SIZE_ONLY);
+
+        assertThat(hung.reason()).contains("remove n2 hangs", "confirmation from [n3]");
+        assertThat(forced.operations().getFirst().outcome()).isEqualTo(Outcome.INCOMPLETE);
+    }
+
+    @Tag("full")
+    @Test
+    void theOperatorDoesNotForceARemovalThatWaitsForALiveNode() {
+        var run = run("""
+              - { at: 0s, fault: crash, node: n2 }
+              - { at: 0s, fault: loss, message: REPLICATION_DONE, from: n4 }
+              - { at: 1m, do: remove, node: n2, by: n1, retry: 1m }
+              - { at: 89s, fault: crash, node: n3 }
+            expect: [ { documented_data_loss: true } ]
+            """, "profile=5.0", SIZE_ONLY);
+
+        assertThat(run.reason()).contains("remove n2 hangs", "confirmation from [n3, n4]");
+    }
+
+    @Tag("full")
+    @Test
     void theRowsThatAForcedRepairHasGivenUpFailARunThatAcceptsNoLoss() {
         var result = run("""
               - { at: 5s, fault: bit-rot, node: n1, files: 100 }

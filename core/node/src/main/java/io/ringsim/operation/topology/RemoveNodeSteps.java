@@ -30,6 +30,7 @@ import io.ringsim.spi.Membership.AnnounceRemoval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The steps of Cassandra's {@code StorageService.removeNode}.
@@ -56,6 +57,8 @@ public final class RemoveNodeSteps {
     private static final Duration TWO_GOSSIP_ROUNDS = Duration.ofSeconds(2);
 
     private static final Duration INQUIRY_INTERVAL = Duration.ofSeconds(10);
+
+    private static final String AWAITS = ". Waiting for replication confirmation from ";
 
     /** The steps that depend on the {@link TopologyProtocol}. Each step takes the generation of the dead node, which the announcement of REMOVING increments. */
     public interface Protocol {
@@ -167,9 +170,17 @@ public final class RemoveNodeSteps {
         if (progress.unconfirmed().isEmpty()) {
             return protocol.finish(knowledge, generation, progress);
         }
-        steps.report("Removing node " + dead + ". Waiting for replication confirmation from "
-                + progress.unconfirmed().keySet() + ".");
+        steps.report("Removing node " + dead + AWAITS + progress.unconfirmed().keySet() + ".");
         return awaitingConfirmations(knowledge, generation, progress);
+    }
+
+    /** Reads the replicas that a removal waits for from the text of its step, as an operator does. Other steps name none. */
+    public static List<NodeId> awaitedReplicas(String step) {
+        if (!step.contains(AWAITS)) {
+            return List.of();
+        }
+        var names = step.substring(step.lastIndexOf('[') + 1, step.lastIndexOf(']'));
+        return Stream.of(names.split(", ", -1)).map(NodeId::new).toList();
     }
 
     /** Waits for the replicas' confirmations. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -99,8 +100,12 @@ public final class HangDetector {
         return !operation.isDone() && hangingOperations.contains(operation);
     }
 
-    /** Samples the progress of the running operations, and reports those that hang. */
-    public void poll() {
+    /**
+     * Samples the progress of the running operations, and reports those that hang.
+     *
+     * @param intervention lets the operator end an operation that would otherwise hang, and returns whether it did
+     */
+    public void poll(Predicate<TrackedOperation> intervention) {
         var running = log.openOperations().stream()
                 .filter(requested -> !requested.operation().isDone() && !hangs(requested.operation()))
                 .toList();
@@ -111,7 +116,7 @@ public final class HangDetector {
         for (var requested : running) {
             var since = latest(sampleProgress(requested.operation()), lastWorkAt);
             var silence = undisturbedSince.get().map(undisturbed -> ring.now().minus(latest(since, undisturbed)));
-            if (silence.isPresent() && exceedsAllTimeouts(silence.get())) {
+            if (silence.isPresent() && exceedsAllTimeouts(silence.get()) && !intervention.test(requested.operation())) {
                 reportHang(requested, since);
             }
         }
