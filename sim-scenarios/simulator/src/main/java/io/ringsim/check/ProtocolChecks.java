@@ -41,7 +41,7 @@ public sealed interface ProtocolChecks {
      * Checks that a node's pending ranges are known before streaming starts, so that no write misses the new replicas.
      *
      * @param mover the node that is about to join, leave or move
-     * @param isGossipTimely whether no recent fault may have delayed gossip
+     * @param isGossipTimely whether no recent fault, restart or eviction may have delayed gossip
      */
     void checkPendingRanges(NodeId mover, BooleanSupplier isGossipTimely, InvariantChecks invariants);
 
@@ -133,7 +133,8 @@ public sealed interface ProtocolChecks {
                         Check.PENDING_RANGES_ARE_KNOWN,
                         () -> checkMembersKnowChange(RingInvariants.members(ring), mover));
             } else {
-                invariants.skip(Check.PENDING_RANGES_ARE_KNOWN, "a recent fault may have delayed gossip");
+                invariants.skip(
+                        Check.PENDING_RANGES_ARE_KNOWN, "a recent fault, restart or eviction may have delayed gossip");
             }
         }
 

@@ -19,19 +19,12 @@ import java.util.TreeSet;
  */
 public final class Quarantines implements RingObserver {
     private final RingInspector ring;
-    private final Duration maxDuration;
     private final SortedMap<NodeId, Duration> removedAt = new TreeMap<>();
     private final SortedSet<NodeId> stopped = new TreeSet<>();
     private final SortedMap<NodeId, Duration> restartedAt = new TreeMap<>();
 
-    /**
-     * Creates the tracker for a run.
-     *
-     * @param maxDuration the quarantine period plus the time that gossip needs to spread afterwards
-     */
-    public Quarantines(RingInspector ring, Duration maxDuration) {
+    public Quarantines(RingInspector ring) {
         this.ring = ring;
-        this.maxDuration = maxDuration;
     }
 
     public boolean mayBeQuarantined(NodeId node) {
@@ -49,7 +42,7 @@ public final class Quarantines implements RingObserver {
     }
 
     private boolean isRecent(Duration time) {
-        return ring.now().minus(time).compareTo(maxDuration) < 0;
+        return ring.now().minus(time).compareTo(ring.maxQuarantine()) < 0;
     }
 
     @Override

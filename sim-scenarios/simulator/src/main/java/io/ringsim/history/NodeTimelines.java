@@ -4,6 +4,7 @@ import io.ringsim.node.Node;
 import io.ringsim.process.NodeRole;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,11 +62,17 @@ public final class NodeTimelines {
 
     /** Returns the states that the node has had from the given time until now, newest first. */
     public List<Node.State> statesSince(NodeId node, Duration time) {
-        var timeline = entries.getOrDefault(node, List.of());
+        return statesBetween(node, time, ChronoUnit.FOREVER.getDuration());
+    }
+
+    /** Returns the states that the node has had between two times, inclusive, newest first. */
+    public List<Node.State> statesBetween(NodeId node, Duration from, Duration until) {
         var states = new ArrayList<Node.State>();
-        for (int i = timeline.size() - 1; i >= 0; i--) {
-            timeline.get(i).state().ifPresent(states::add);
-            if (timeline.get(i).at().compareTo(time) < 0) {
+        for (var entry : entries.getOrDefault(node, List.of()).reversed()) {
+            if (entry.at().compareTo(until) <= 0) {
+                entry.state().ifPresent(states::add);
+            }
+            if (entry.at().compareTo(from) < 0) {
                 break;
             }
         }

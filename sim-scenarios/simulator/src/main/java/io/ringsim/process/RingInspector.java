@@ -150,6 +150,14 @@ public interface RingInspector {
     /** Returns the CPU cost of the sections of a table that one node now streams to another. */
     NodeCpu.StreamCost streamCost(NodeId sender, NodeId receiver, TableId table);
 
+    /** Returns how long a peer may ignore a node that it has evicted: the quarantine, and the time for gossip to spread. */
+    default Duration maxQuarantine() {
+        var ringDelay = settings().operations().ringDelay();
+        var gossip = settings().gossip();
+        var scaled = membership() == MembershipKind.GOSSIP ? gossip.scaledToRingDelay(ringDelay) : gossip;
+        return scaled.timeouts().quarantine().plus(ringDelay);
+    }
+
     /** Returns why a node does not serve a table in one of its ranges. All ranges count for a node that is down. */
     default Optional<String> damageOf(NodeInspector node) {
         var minimum = design().partitioner().minimum();

@@ -14,7 +14,6 @@ import io.ringsim.check.membership.MembershipChecks;
 import io.ringsim.history.RunLog;
 import io.ringsim.process.RunningRing;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.setup.MembershipKind;
 import java.util.List;
 
 /** The checks that follow the events of the nodes and the network throughout a run. */
@@ -31,10 +30,6 @@ record RingWatchers(
         CarriedBytes carriedBytes) {
     static RingWatchers of(Scenario scenario, RunningRing ring, RunLog log, InvariantChecks invariants) {
         var settings = ring.settings();
-        var ringDelay = scenario.model().ringDelay();
-        var gossip = ring.membership() == MembershipKind.GOSSIP
-                ? settings.gossip().scaledToRingDelay(ringDelay)
-                : settings.gossip();
         return new RingWatchers(
                 new HostChecks(scenario, ring, log, invariants),
                 new MetadataChecks(ring, invariants),
@@ -44,7 +39,7 @@ record RingWatchers(
                                 .allMatch(tuning -> tuning.operations().consistentRangeMovement())),
                 ProtocolChecks.of(ring),
                 new MembershipChecks(ring, settings, scenario.model(), log.faults(), invariants),
-                new Quarantines(ring, gossip.timeouts().quarantine().plus(ringDelay)),
+                new Quarantines(ring),
                 new StrictSources(ring, invariants, settings.operations().consistentRangeMovement()),
                 new SendingRates(ring),
                 new SendWindows(ring),

@@ -13,6 +13,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.KnownReplicas;
 import io.ringsim.workload.Version;
@@ -51,7 +52,7 @@ class AlterExemptionsTest {
     private record Judge(ReadRules rules, PartitionId partition, Duration now) {
         Optional<Exemption> mayMissWriteAt(int second, ConsistencyLevel reader) {
             var at = Duration.ofSeconds(second);
-            var write = AcknowledgedWrite.atQuorum(partition, at, at, copy -> false);
+            var write = AcknowledgedWrite.atQuorum(partition, new RequestRef(N1, at), at, copy -> false);
             return rules.excuseMiss(write, new Reach(reader, "dc1"), Duration.ZERO, now, now);
         }
 
@@ -76,7 +77,7 @@ class AlterExemptionsTest {
         Optional<Exemption> mayMissIncrements(int missing, int... seconds) {
             var increments = IntStream.of(seconds)
                     .mapToObj(Duration::ofSeconds)
-                    .map(at -> new ReadRules.Increment(at, at))
+                    .map(at -> new ReadRules.Increment(new RequestRef(N1, at), at))
                     .toList();
             return rules.excuseMissedIncrements(partition, Duration.ZERO, missing, increments, copy -> 0);
         }

@@ -20,7 +20,7 @@ record Contradiction(Violation violation, List<Missed> missed) {
      *
      * @param isIn tests whether a copy of the partition has the write
      */
-    record Missed(Duration began, Duration acknowledged, Predicate<Partition> isIn) {}
+    record Missed(RequestRef request, Duration acknowledged, Predicate<Partition> isIn) {}
 
     static Contradiction of(Violation violation) {
         return new Contradiction(violation, List.of());

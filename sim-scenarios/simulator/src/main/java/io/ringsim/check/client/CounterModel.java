@@ -3,6 +3,7 @@ package io.ringsim.check.client;
 import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
@@ -43,9 +44,9 @@ final class CounterModel {
         requestedCount++;
     }
 
-    void recordAcknowledgement(Duration began, Duration now) {
+    void recordAcknowledgement(RequestRef request, Duration now) {
         acknowledgedCount++;
-        acknowledgements.add(new ReadRules.Increment(began, now));
+        acknowledgements.add(new ReadRules.Increment(request, now));
     }
 
     /** Returns the acknowledged increments. */

@@ -103,20 +103,19 @@ final class CounterWorkload implements SideWorkload {
         return switch (type) {
             case CONDITIONAL -> register.write(name, request);
             case SERIAL_READ -> register.read(name, request);
-            case COUNTER -> increment(level);
+            case COUNTER -> increment(request, level);
             default -> readCounter(name, request, level);
         };
     }
 
-    private Ask increment(ConsistencyLevel level) {
+    private Ask increment(RequestRef request, ConsistencyLevel level) {
         int resumeCountAtStart = resumeCount;
         var row = Row.of(COUNTER_ROW, Cell.live(COLUMN, /* timestamp= */ 0, Bytes.ofLong(1)));
         var increment = Mutation.of(workload.table(), Partition.of(key, row));
-        var began = checks.now();
         counter.recordRequest();
         return new Ask(replyTo -> new ClientCommand.Count(increment, level, replyTo), written -> {
             if (resumeCount == resumeCountAtStart) {
-                counter.recordAcknowledgement(began, checks.now());
+                counter.recordAcknowledgement(request, checks.now());
             }
             return Done.INSTANCE;
         });

@@ -104,7 +104,7 @@ final class QueueRows {
             return Optional.of(Contradiction.of(violation));
         }
         var missed = new Contradiction.Missed(
-                write.request().sent(),
+                write.request(),
                 write.acknowledged(),
                 copy -> StoredValues.of(copy).timestamps().contains(write.timestamp()));
         return Optional.of(new Contradiction(violation.withRequests(List.of(write.request())), List.of(missed)));

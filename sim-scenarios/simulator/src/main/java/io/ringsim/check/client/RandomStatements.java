@@ -13,6 +13,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableOptions;
 import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.TableRequests;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class RandomStatements {
     }
 
     /** Returns an INSERT, UPDATE or DELETE in one partition. */
-    Write nextWrite(Key key, Duration now) {
+    Write nextWrite(Key key, RequestRef request) {
         var write = new WriteBuilder(key);
         // The number of cases is the weight of each kind of statement.
         String cql = switch (random.nextInt(TOTAL_WRITE_WEIGHT)) {
@@ -101,7 +102,7 @@ final class RandomStatements {
             case 9 -> write.deletePartition();
             default -> write.updateCell();
         };
-        return new Write(cql, key, write.timestamp, write.values, write.ttl, now);
+        return new Write(cql, key, write.timestamp, write.values, write.ttl, request);
     }
 
     /** The random parameters of one write. Each kind of statement records the cells that it sets, and returns its CQL. */

@@ -88,7 +88,7 @@ final class SideChecks {
         Optional<Exemption> exemption = Optional.empty();
         boolean isLoss = false;
         for (var missed : contradiction.missed()) {
-            var write = AcknowledgedWrite.atQuorum(partition, missed.began(), missed.acknowledged(), missed.isIn());
+            var write = AcknowledgedWrite.atQuorum(partition, missed.request(), missed.acknowledged(), missed.isIn());
             exemption = exemption
                     .or(() -> rules.excuseMiss(
                             write, ReplicaOverlap.Reach.QUORUM, lastResumeBefore(partition, read), began, now()))

@@ -155,9 +155,9 @@ final class StatementWorkload implements SideWorkload {
         var origin = new RequestRef(coordinator, now);
         return switch (type) {
             case SCHEMA -> changeSchema();
-            case COUNTER -> increment();
-            case WRITE -> write(statements.nextWrite(key, now));
-            case BATCH -> batch(List.of(statements.nextWrite(key, now), statements.nextWrite(nextKey(), now)));
+            case COUNTER -> increment(origin);
+            case WRITE -> write(statements.nextWrite(key, origin));
+            case BATCH -> batch(List.of(statements.nextWrite(key, origin), statements.nextWrite(nextKey(), origin)));
             case SCAN -> new PagedQuery(statements.nextScan(keys), SCAN, origin).page(Optional.empty());
             default ->
                 random.withProbability(COUNTER_READ_PROBABILITY)
@@ -228,13 +228,12 @@ final class StatementWorkload implements SideWorkload {
         return ask(request, () -> writes.forEach(write -> model.recordAcknowledged(write, checks.now())));
     }
 
-    private Ask increment() {
-        var began = checks.now();
+    private Ask increment(RequestRef origin) {
         counter.recordRequest();
         var cql = "UPDATE " + quotedName(counterTable) + " SET total = total + 1 WHERE key = " + literal(counterKey);
         return ask(
                 request(cql, COUNTER, counterTable, List.of(counterKey)),
-                () -> counter.recordAcknowledgement(began, checks.now()));
+                () -> counter.recordAcknowledgement(origin, checks.now()));
     }
 
     private static String describe(RequestRef read) {

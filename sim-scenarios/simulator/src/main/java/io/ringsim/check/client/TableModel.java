@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
@@ -74,7 +75,11 @@ final class TableModel {
      *
      * @param ttl the time to live; zero if the values never expire
      */
-    record Write(String cql, Key key, long timestamp, Map<Cell, Integer> values, Duration ttl, Duration sent) {}
+    record Write(String cql, Key key, long timestamp, Map<Cell, Integer> values, Duration ttl, RequestRef request) {
+        Duration sent() {
+            return request.sent();
+        }
+    }
 
     /** The restriction {@code column = value}. */
     record Filter(Column column, int value) {}
@@ -300,7 +305,7 @@ final class TableModel {
                 var acknowledgementTime = acknowledgedAt.get(write.timestamp());
                 if (acknowledgementTime != null) {
                     return Optional.of(new Contradiction.Missed(
-                            write.sent(),
+                            write.request(),
                             acknowledgementTime,
                             copy -> !Collections.disjoint(StoredValues.of(copy).timestamps(), timestamps)));
                 }

@@ -9,6 +9,7 @@ import io.ringsim.history.RunHistory;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Probes;
+import io.ringsim.verdict.RequestRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
  * A write or deletion that a client knows to be stored, in the form in which the rules judge it. Workloads and CQL steps
  * all use this form. For a value that a client has only read, the times and replicas are those of that read.
  *
- * @param coordinator the coordinator, which only {@link ReplicaRules} needs
+ * @param coordinator the coordinator; empty if no client has sent the write
  * @param acknowledgedBy the replicas that are known to have stored the write; empty if the client cannot tell
  * @param sentTo the current and pending replicas in the view of the coordinator; empty if the client cannot tell
  * @param isIn tests whether a copy of the partition has the write, or data that supersedes it
@@ -35,11 +36,18 @@ public record AcknowledgedWrite(
         List<NodeId> sentTo,
         Predicate<Partition> isIn) {
 
-    /** Returns a write of which a client knows only the times. */
+    /** Returns a write of which a client knows only the coordinator and the times. */
     public static AcknowledgedWrite atQuorum(
-            PartitionId partition, Duration began, Duration ended, Predicate<Partition> isIn) {
+            PartitionId partition, RequestRef request, Duration ended, Predicate<Partition> isIn) {
         return new AcknowledgedWrite(
-                partition, ConsistencyLevel.QUORUM, Optional.empty(), began, ended, List.of(), List.of(), isIn);
+                partition,
+                ConsistencyLevel.QUORUM,
+                Optional.of(request.coordinator()),
+                request.sent(),
+                ended,
+                List.of(),
+                List.of(),
+                isIn);
     }
 
     public boolean isOnQuorum() {

@@ -31,8 +31,12 @@ import java.util.function.ToLongFunction;
  */
 public final class ReadRules {
 
-    /** The times at which an increment of a counter was sent and acknowledged. */
-    public record Increment(Duration began, Duration ended) {}
+    /** An increment of a counter, and the time of its acknowledgement. */
+    public record Increment(RequestRef request, Duration ended) {
+        Duration began() {
+            return request.sent();
+        }
+    }
 
     /** The exemption for a scenario that expects lost writes. Its own expectation limits their number. */
     public static final Exemption EXPECTED_LOSS = Rule.EXPECTED_LOSS.because("the scenario expects data loss");
@@ -44,6 +48,7 @@ public final class ReadRules {
     private final RunHistory history;
     private final RingHistory rings;
     private final AlterRules alters;
+    private final JoinerRules joiners;
     private final Map<PartitionId, Gaps> gaps = new HashMap<>();
 
     /** The number of recorded events from which {@link #gaps} was derived. */
@@ -54,6 +59,7 @@ public final class ReadRules {
         this.history = history;
         this.rings = history.rings();
         this.alters = new AlterRules(history);
+        this.joiners = new JoinerRules(history);
     }
 
     /**
@@ -81,7 +87,7 @@ public final class ReadRules {
                 || (affectedCopyCount < overlap.replicas()
                         && !isAlteredWithoutMajority(write, openGaps.getLast(), affectedCopyCount));
         if (isGuaranteed || isRestored) {
-            return Optional.empty();
+            return wasOnQuorum ? Optional.empty() : joiners.excuseMissedWrite(write);
         }
         return Optional.of(
                 List.copyOf(firstGapByOwner.values()).get(affectedCopyCount - 1).exemption());
@@ -124,7 +130,8 @@ public final class ReadRules {
             ToLongFunction<Partition> valueOf) {
         var openGaps = gapsOf(partition).between(since, ring.now());
         var lossExemption = openGaps.findLosingIncrements(missingCount, acknowledged, valueOf)
-                .map(Gaps.Gap::exemption);
+                .map(Gaps.Gap::exemption)
+                .or(() -> excuseIncrementsForJoiner(partition, since, missingCount, acknowledged));
         if (lossExemption.isPresent() || !mayQuorumsBeDisjoint(partition, since)) {
             return lossExemption;
         }
@@ -136,6 +143,18 @@ public final class ReadRules {
                 || openGaps.findLosingIncrements(missingAfterAlterCount, incrementsAfterAlter, valueOf)
                         .isPresent();
         return isExplained ? Optional.of(alters.exemption(partition)) : Optional.empty();
+    }
+
+    /** Excuses as many missing increments as were sent through coordinators that did not know a joining replica. */
+    private Optional<Exemption> excuseIncrementsForJoiner(
+            PartitionId partition, Duration since, long missingCount, List<Increment> acknowledged) {
+        return acknowledged.stream()
+                .filter(increment -> increment.ended().compareTo(since) >= 0)
+                .map(increment ->
+                        AcknowledgedWrite.atQuorum(partition, increment.request(), increment.ended(), _ -> false))
+                .flatMap(write -> joiners.excuseMissedWrite(write).stream())
+                .skip(missingCount - 1)
+                .findFirst();
     }
 
     /** Returns why the conditional writes of a partition need not be linearizable. */

@@ -8,13 +8,11 @@ import io.ringsim.history.Loss;
 import io.ringsim.history.RingHistory;
 import io.ringsim.history.RunHistory;
 import io.ringsim.node.Mode;
-import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Replace;
-import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
@@ -45,6 +43,7 @@ public final class ReplicaRules {
     private final RunHistory history;
     private final RingHistory rings;
     private final AlterRules alters;
+    private final JoinerRules joiners;
     private final List<TrackedOperation> operations;
     private final ProtocolRules protocol;
 
@@ -55,6 +54,7 @@ public final class ReplicaRules {
         this.history = history;
         this.rings = history.rings();
         this.alters = new AlterRules(history);
+        this.joiners = new JoinerRules(history);
         this.operations = history.operations();
         this.protocol = ProtocolRules.of(ring);
     }
@@ -107,39 +107,7 @@ public final class ReplicaRules {
         return history.findSkippedAttempt(write.partition(), replica)
                 .filter(attempt -> write.beganAfter(attempt.startedAt()))
                 .map(ReplicaRules::skippedRange)
-                .or(() -> evictedJoiner(write, replica));
-    }
-
-    /**
-     * Excuses a joining replica that was unknown to the write's coordinator while it streamed, or ever since.
-     * Applies only to gossip.
-     */
-    private Optional<Exemption> evictedJoiner(AcknowledgedWrite write, NodeId replica) {
-        if (ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
-            return Optional.empty();
-        }
-        var coordinator = write.coordinator().orElseThrow();
-        var join = history.lastStreamingOperation(write.partition(), replica)
-                .filter(operation -> operation.hasEffect(Effect.JOINS));
-        if (join.flatMap(any -> any.progress().startedAt())
-                .filter(write::beganAfter)
-                .isEmpty()) {
-            return Optional.empty();
-        }
-        Predicate<Node.State> knowsReplica = state -> state.knowledge().view().knows(replica);
-        var joinedAt = join.orElseThrow().endedAt().orElseGet(ring::now);
-        var sinceWrite = rings.timelines().statesSince(coordinator, write.began());
-        if (!write.beganAfter(joinedAt)) {
-            return Rule.EVICTED_JOINER.when(
-                    !sinceWrite.stream().allMatch(knowsReplica),
-                    coordinator + " did not know " + replica + " while it streamed (CASSANDRA-15439); run repair");
-        }
-        var untilWrite = rings.timelines().statesSince(coordinator, joinedAt).stream()
-                .skip(Math.max(0, sinceWrite.size() - 1L))
-                .toList();
-        return Rule.EVICTED_JOINER.when(
-                !untilWrite.isEmpty() && untilWrite.stream().noneMatch(knowsReplica),
-                coordinator + " still did not know " + replica + " after its join (CASSANDRA-15439); run repair");
+                .or(() -> joiners.findEviction(write, replica));
     }
 
     static Exemption skippedRange(TrackedOperation attempt) {
@@ -166,7 +134,8 @@ public final class ReplicaRules {
                         write, replica, repair.startedAt(), repair.endedAt().orElseThrow()))
                 .or(() -> noSurvivingCopy(write))
                 .or(() -> lostRange(write))
-                .or(() -> leftWithOnlyCopy(write));
+                .or(() -> leftWithOnlyCopy(write))
+                .or(() -> joiners.excuseMissedWrite(write).filter(_ -> !write.isOnReplica(history)));
     }
 
     /**

@@ -2,6 +2,8 @@ package io.ringsim.check.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,7 @@ class CounterModelTest {
     void aCounterLiesBetweenAcknowledgedAndRequestedIncrements() {
         number.recordRequest();
         number.recordRequest();
-        number.recordAcknowledgement(Duration.ZERO, Duration.ZERO);
+        number.recordAcknowledgement(new RequestRef(new NodeId("n1"), Duration.ZERO), Duration.ZERO);
 
         assertThat(number.checkCount(1, number.acknowledgedCount())).isEmpty();
         assertThat(number.checkCount(2, number.acknowledgedCount())).isEmpty();

@@ -13,6 +13,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.history.Loss;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.verdict.RequestRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +111,7 @@ class GapsTest {
     private static List<ReadRules.Increment> incrementsAt(int... seconds) {
         return IntStream.of(seconds)
                 .mapToObj(Duration::ofSeconds)
-                .map(at -> new ReadRules.Increment(at, at))
+                .map(at -> new ReadRules.Increment(new RequestRef(new NodeId("n1"), at), at))
                 .toList();
     }
 
