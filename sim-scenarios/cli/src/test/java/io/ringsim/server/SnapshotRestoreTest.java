@@ -318,6 +318,7 @@ class SnapshotRestoreTest {
                         name, port, port, clients, nodes, folder.resolve(name), replicas, token)));
         running.push(host);
         TestHosts.awaitReady(host);
+        TestHosts.awaitUp(host, nodes);
         var cql = TestHosts.driver("127.0.0.1", clients).build();
         running.push(cql);
         return new Ring(host, cql, token);

@@ -388,6 +388,7 @@ class StoredRingTest {
                         .hasSize(nodes);
             }
         });
+        TestHosts.awaitUp(hosts.getFirst(), nodes);
         Wait.untilAsserted("h1 accepts clients", () -> new Socket(InetAddress.getLoopbackAddress(), cqlPort).close());
     }
 

@@ -75,12 +75,21 @@ public final class TestHosts {
 
     /** Waits until a host in this JVM would answer {@code /ready} with 200. */
     public static void awaitReady(HostProcess host) {
-
         Wait.untilAsserted(
                 "the host is ready",
                 () -> assertThat(Readiness.notReadyReason(
                                 HostQueries.ring(host.host()).join()))
                         .isEmpty());
+    }
+
+    /** Waits until a host's first node has marked this many members up. Readiness needs only a quorum, but ALL needs more. */
+    static void awaitUp(HostProcess host, int members) {
+        Wait.untilAsserted(
+                members + " members are marked up",
+                () -> assertThat(HostQueries.ring(host.host()).join().from())
+                        .hasValueSatisfying(state -> assertThat(state.ring().nodes())
+                                .filteredOn(state.knowledge().alive(state.node()))
+                                .hasSize(members)));
     }
 
     /** Returns an actor system for an embedded host, which may be slow to stop. */

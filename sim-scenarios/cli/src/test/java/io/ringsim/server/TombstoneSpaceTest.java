@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.cli.CommandResult;
-import io.ringsim.host.HostQueries;
-import io.ringsim.host.LiveRing;
 import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.runtime.PrivateFiles;
 import java.io.IOException;
@@ -46,7 +44,8 @@ class TombstoneSpaceTest {
         start("h1", seed, "cql-port = " + cqlPort);
         start("h2", TestPorts.reserve(), "");
         start("h3", TestPorts.reserve(), "");
-        hosts.forEach(TombstoneSpaceTest::awaitAllReplicas);
+        hosts.forEach(TestHosts::awaitReady);
+        hosts.forEach(host -> TestHosts.awaitUp(host, 3));
 
         try (var cql = TestHosts.driver("127.0.0.1", cqlPort).build()) {
             cql.execute("CREATE TABLE shop.brief (id int PRIMARY KEY)");
@@ -66,16 +65,6 @@ class TombstoneSpaceTest {
         for (var host : hosts) {
             Wait.until("all SSTables are gone", () -> sstablesAfterCompaction(host) == 0);
         }
-    }
-
-    /** A host is ready as soon as it sees a quorum up, which is too few for the consistency level ALL. */
-    private static void awaitAllReplicas(HostProcess host) {
-        TestHosts.awaitReady(host);
-        Wait.untilAsserted(
-                "the host sees all nodes up",
-                () -> assertThat(HostQueries.ring(host.host()).join().lines())
-                        .extracting(LiveRing.Line::code)
-                        .containsExactly("UN", "UN", "UN"));
     }
 
     private static SimpleStatement atAll(String text) {
