@@ -225,8 +225,8 @@ final class Retries {
     }
 
     /**
-     * Forces a retried removal that waits only for new replicas which are dead too, as Cassandra's does without end. Does so
-     * once, and only if the scenario accepts documented losses.
+     * Forces a retried removal that waits only for new replicas which are dead too. In Cassandra, that wait has no end.
+     * Does so once, and only if the scenario accepts documented losses.
      */
     boolean maybeForceRemoval(Attempt stuck) {
         var removal = stuck.operation();
@@ -241,10 +241,11 @@ final class Retries {
         if (!mayForce || !awaitsOnlyDeadNodes || !forcedRemovals.add(removal)) {
             return false;
         }
-        startExtraStep(
-                stuck.retryingStep().orElseThrow().step(),
-                new OperatorAction.Requested(new RemoveNode(removal.node()).withForce()),
-                "the retried " + removal + " waits only for dead nodes, and the scenario accepts documented losses");
+        var force = new OperatorAction.Requested(new RemoveNode(removal.node()).withForce());
+        var reason =
+                "the retried " + removal + " waits only for dead nodes, and the scenario accepts documented losses";
+        log.logAddedStep(force.name(), force.node(), reason);
+        operator.begin(force);
         return true;
     }
 
