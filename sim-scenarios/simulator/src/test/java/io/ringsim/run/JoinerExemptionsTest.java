@@ -32,7 +32,7 @@ class JoinerExemptionsTest {
         profile: "5.0"
         ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1, tokens: even } } }
         keyspaces:
-          shop: { replication: { class: SimpleStrategy, replication_factor: 1 }, tables: { t: { rows: 2, row: 20B } } }
+          shop: { replication: { class: SimpleStrategy, replication_factor: %d }, tables: { t: { rows: 2, row: 20B } } }
         model: { ring_delay: 4s, gossip_settle_wait: 0s }
         workload: { clients: 1, rate: 1/s, keys: { count: 20 }, for: 1s }
         timeline:
@@ -71,8 +71,8 @@ class JoinerExemptionsTest {
         }
     }
 
-    private static void after(String expectations, Consumer<Judge> assertions) {
-        var source = Source.of("s.yaml", SCENARIO + expectations);
+    private static void after(int factor, String expectations, Consumer<Judge> assertions) {
+        var source = Source.of("s.yaml", SCENARIO.formatted(factor) + expectations);
         var scenario = ScenarioReader.read(source, Path.of("."), List.of(), new Problems());
         try (var run = new RingRun(scenario, 1, RunListener.SILENT, UnaryOperator.identity())) {
             assertThat(run.run().operations()).hasSize(1);
@@ -88,7 +88,7 @@ class JoinerExemptionsTest {
 
     @Test
     void onlyTheWritesOfAnIgnorantCoordinatorAreExcusedAndOnlyForOneQuarantine() {
-        after(ACCEPTS_LOSS, judge -> {
+        after(1, ACCEPTS_LOSS, judge -> {
             assertThat(judge.mayMissWrite("n2", 0)).contains(Rule.EVICTED_JOINER);
             assertThat(judge.mayMissWrite("n2", 14)).contains(Rule.EVICTED_JOINER);
 
@@ -101,14 +101,23 @@ class JoinerExemptionsTest {
 
     @Test
     void aCounterMayLackOnlyTheIncrementsOfAnIgnorantCoordinator() {
-        after(ACCEPTS_LOSS, judge -> {
+        after(1, ACCEPTS_LOSS, judge -> {
             assertThat(judge.mayMissIncrements(2, "n2", "n1", "n2")).contains(Rule.EVICTED_JOINER);
             assertThat(judge.mayMissIncrements(3, "n2", "n1", "n2")).isEmpty();
         });
     }
 
     @Test
+    void aMissIsExcusedOnlyIfTheQuorumsShareASingleReplica() {
+        after(3, ACCEPTS_LOSS, judge -> assertThat(judge.mayMissWrite("n2", 1)).contains(Rule.EVICTED_JOINER));
+        after(2, ACCEPTS_LOSS, judge -> {
+            assertThat(judge.mayMissWrite("n2", 1)).isEmpty();
+            assertThat(judge.mayMissIncrements(1, "n2")).isEmpty();
+        });
+    }
+
+    @Test
     void nothingIsExcusedUnlessTheScenarioAcceptsLosses() {
-        after("", judge -> assertThat(judge.mayMissWrite("n2", 1)).isEmpty());
+        after(1, "", judge -> assertThat(judge.mayMissWrite("n2", 1)).isEmpty());
     }
 }

@@ -56,6 +56,11 @@ public record AcknowledgedWrite(
                 || level == ConsistencyLevel.ALL;
     }
 
+    /** Returns the replicas that have acknowledged the write, or all that it was sent to if the client cannot tell. */
+    List<NodeId> holders() {
+        return acknowledgedBy.isEmpty() ? sentTo : acknowledgedBy;
+    }
+
     /** Returns whether the write began after the given time. */
     boolean beganAfter(Duration time) {
         return began.compareTo(time) > 0;

@@ -1,6 +1,5 @@
 package io.ringsim.check.exemption;
 
-import io.ringsim.history.FaultHistory;
 import io.ringsim.history.RunHistory;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.TopologyProtocol;
@@ -47,25 +46,29 @@ record JoinerRules(RunHistory history) {
                 coordinator + " did not know " + replica + " while it streamed (CASSANDRA-15439); run repair");
     }
 
+    /** Unless the scenario accepts losses, such a write is left to {@link Rule#STALE_VIEW}. */
     private Optional<Exemption> afterJoin(AcknowledgedWrite write, NodeId replica, TrackedOperation join) {
         var coordinator = write.coordinator().orElseThrow();
         var joinedAt = join.endedAt().orElseThrow();
         var knowledge =
                 knowledgeOf(coordinator, replica, joinedAt, write.began()).toList();
         boolean hasNeverKnown = !knowledge.isEmpty() && !knowledge.contains(true);
+        boolean isInQuarantine = join.isCompleted() && hasNeverKnown && !write.beganAfter(latestDiscovery(joinedAt));
         return Rule.EVICTED_JOINER.when(
-                join.isCompleted() && hasNeverKnown && !write.beganAfter(latestDiscovery(joinedAt, write.began())),
-                coordinator + " still did not know " + replica + " after its join (CASSANDRA-15439); run repair");
+                isInQuarantine && history.allowsDocumentedLoss(),
+                coordinator + " still did not know " + replica + " after its join (CASSANDRA-15439)");
     }
 
-    /** Returns when all nodes must know a node that has joined: one quarantine after the join and the temporary faults. */
-    private Duration latestDiscovery(Duration joinedAt, Duration until) {
-        return history.faults().all().stream()
-                .filter(fault -> !fault.isEndless() && fault.overlaps(joinedAt, until))
-                .map(FaultHistory.Period::endedAt)
-                .max(Duration::compareTo)
-                .orElse(joinedAt)
-                .plus(history.ring().maxQuarantine());
+    /** Returns when all nodes must know a node that has joined. A timed fault before then postpones it. */
+    private Duration latestDiscovery(Duration joinedAt) {
+        var quarantine = history.ring().maxQuarantine();
+        var deadline = joinedAt.plus(quarantine);
+        for (var fault : history.faults().all()) {
+            if (!fault.isEndless() && fault.overlaps(deadline.minus(quarantine), deadline)) {
+                deadline = fault.endedAt().plus(quarantine);
+            }
+        }
+        return deadline;
     }
 
     /** Returns, for each state of a node between two times, whether it knew a peer. */

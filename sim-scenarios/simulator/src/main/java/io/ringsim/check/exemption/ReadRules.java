@@ -82,12 +82,17 @@ public final class ReadRules {
         var firstGapByOwner = new LinkedHashMap<NodeId, Gaps.Gap>();
         openGaps.forEach(gap -> firstGapByOwner.putIfAbsent(gap.owner(), gap));
         int affectedCopyCount = firstGapByOwner.size();
-        boolean isRestored = affectedCopyCount == 1 && isRepaired(write, openGaps.get(openGaps.size() - 1), began);
+        boolean isRestored =
+                affectedCopyCount == 1 && isRepaired(write, openGaps.getLast().at(), began);
         boolean isGuaranteed = affectedCopyCount == 0
                 || (affectedCopyCount < overlap.replicas()
                         && !isAlteredWithoutMajority(write, openGaps.getLast(), affectedCopyCount));
         if (isGuaranteed || isRestored) {
-            return wasOnQuorum ? Optional.empty() : joiners.excuseMissedWrite(write);
+            // A joining node that has missed the write costs one more copy.
+            boolean needsEveryCopy = !wasOnQuorum && affectedCopyCount + 1 >= overlap.replicas();
+            return needsEveryCopy
+                    ? joiners.excuseMissedWrite(write).filter(_ -> !isRepaired(write, write.ended(), began))
+                    : Optional.empty();
         }
         return Optional.of(
                 List.copyOf(firstGapByOwner.values()).get(affectedCopyCount - 1).exemption());
@@ -148,6 +153,9 @@ public final class ReadRules {
     /** Excuses as many missing increments as were sent through coordinators that did not know a joining replica. */
     private Optional<Exemption> excuseIncrementsForJoiner(
             PartitionId partition, Duration since, long missingCount, List<Increment> acknowledged) {
+        if (alters.quorumOverlap(partition, since).replicas() > 1) {
+            return Optional.empty();
+        }
         return acknowledged.stream()
                 .filter(increment -> increment.ended().compareTo(since) >= 0)
                 .map(increment ->
@@ -243,11 +251,11 @@ public final class ReadRules {
      * Returns whether repairs have restored a write after a gap. A write on a quorum survives the loss of one copy on
      * another replica, so it is restored once every member has completed a repair between the gap and the deadline.
      */
-    private boolean isRepaired(AcknowledgedWrite write, Gaps.Gap gap, Duration deadline) {
+    private boolean isRepaired(AcknowledgedWrite write, Duration gapAt, Duration deadline) {
         var unrepaired = new TreeSet<>(rings.latestRing().nodes());
         for (var operation : history.operations()) {
             if (operation.hasRepaired()
-                    && operation.startedAt().compareTo(gap.at()) >= 0
+                    && operation.startedAt().compareTo(gapAt) >= 0
                     && operation.endedAt().orElseThrow().compareTo(deadline) <= 0) {
                 unrepaired.remove(operation.node());
             }

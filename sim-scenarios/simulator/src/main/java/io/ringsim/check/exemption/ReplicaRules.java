@@ -135,7 +135,14 @@ public final class ReplicaRules {
                 .or(() -> noSurvivingCopy(write))
                 .or(() -> lostRange(write))
                 .or(() -> leftWithOnlyCopy(write))
-                .or(() -> joiners.excuseMissedWrite(write).filter(_ -> !write.isOnReplica(history)));
+                .or(() -> leftOnFormerReplicas(write));
+    }
+
+    /** Excuses a repair if a write has missed a joining node, and has reached only the nodes that the join displaced. */
+    private Optional<Exemption> leftOnFormerReplicas(AcknowledgedWrite write) {
+        return Collections.disjoint(write.holders(), rings.replicas(write.partition()))
+                ? joiners.excuseMissedWrite(write)
+                : Optional.empty();
     }
 
     /**
@@ -146,7 +153,7 @@ public final class ReplicaRules {
         if (!history.allowsDocumentedLoss() || write.isOnReplica(history)) {
             return Optional.empty();
         }
-        var holders = write.acknowledgedBy().isEmpty() ? write.sentTo() : write.acknowledgedBy();
+        var holders = write.holders();
         return allReplicasOfRun(write).stream()
                 .filter(receiver -> !write.sentTo().contains(receiver))
                 .flatMap(receiver -> history.findSkippedAttempt(write.partition(), receiver).stream())
@@ -553,7 +560,7 @@ public final class ReplicaRules {
      * replicas, lost it in a power loss or with their disk, or were displaced by a bootstrap or an alter.
      */
     private Optional<Exemption> noSurvivingCopy(AcknowledgedWrite write) {
-        var holders = write.acknowledgedBy().isEmpty() ? write.sentTo() : write.acknowledgedBy();
+        var holders = write.holders();
         if (!holders.isEmpty() && holders.stream().allMatch(node -> hasDiedSince(write, node))) {
             return Optional.of(Rule.DEAD_REPLICA.because("every replica that acknowledged the write died for good"));
         }
